@@ -364,7 +364,8 @@ impl AgendaApi {
             }
         };
         if let Some((field, why)) = (0..charter.definition.contests.len()).find_map(new_audience).zip(why_fixed(meeting)) {
-            return Err(Problem::invalid_field(field, format!("{why}, and {}", listed(known))));
+            let problem = Problem::invalid_field(field, format!("{why}, and {}", listed(known)));
+            return Err(problem.translated("reason-audiences-fixed", &[]));
         }
         if secret != Some(false) {
             charter.definition.secrecy = secrecy.clone();

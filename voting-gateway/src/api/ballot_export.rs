@@ -32,11 +32,11 @@ pub(super) async fn export(state: &GatewayState, election: Arc<ElectionState>, a
         return Err(Problem::new(Code::WrongPhase, "the ballots can be downloaded once the result is published"));
     }
     if at >= election.rules().contests.len() {
-        return Err(refused("there is no such question"));
+        return Err(Problem::invalid_field("contest", "there is no such question"));
     }
     let is_mixed = counted_ballots::is_mixed(&election, at);
     if (election.sealed().is_some() && !is_mixed) || election.has_unopened_ballots(at) || election.is_withheld(at) {
-        return Err(refused("the ballots of this question are secret, and have never been decrypted one by one"));
+        return Err(refused("refusal-export-secret"));
     }
     // Weighted, the paper ballots are not listed one by one, so this costs little.
     if !is_mixed && counted_ballots::paper(&election, at, true).is_err() {
@@ -76,16 +76,15 @@ fn write(election: &ElectionState, at: usize, bundle: Pieces) -> Result<BallotEx
         counted_ballots::cast(bundle, election, at).map_err(Problem::internal)?
     };
     if counted_ballots::bare_lists(election, at, &chosen) > 0 {
-        return Err(refused(
-            "a file cannot show the ballots that strike out a whole list, so counting it might give another result",
-        ));
+        return Err(refused("refusal-export-struck-lists"));
     }
     let is_weighted = counted_ballots::is_weighted(counted_ballots::roll(election, at), &chosen);
     if !is_mixed {
         chosen.extend(counted_ballots::paper(election, at, is_weighted).map_err(|_| only_totals())?);
     }
     let cast = chosen.iter().map(|(selection, weight)| (selection, *weight));
-    let file = BallotFile::of_contest_under(contest, bylaws, cast, is_weighted).map_err(|error| refused(&error.to_string()))?;
+    let file = BallotFile::of_contest_under(contest, bylaws, cast, is_weighted)
+        .map_err(|error| Problem::invalid_field("contest", error))?;
     // Only BLT says who has withdrawn.
     let (format, ballots) = match file.to_blt() {
         Ok(text) => ("blt", text),
@@ -144,11 +143,11 @@ fn doubt(election: &ElectionState, at: usize, is_weighted: bool) -> Option<Strin
 }
 
 fn only_totals() -> Problem {
-    refused("the tellers have entered only totals for the paper ballots, so a file would be incomplete")
+    refused("refusal-export-only-totals")
 }
 
-fn refused(reason: &str) -> Problem {
-    Problem::invalid_field("contest", reason)
+fn refused(id: &str) -> Problem {
+    Problem::worded(Code::InvalidDefinition, id, &[]).about("contest")
 }
 
 /// Reads a bundle piece by piece on a blocking thread, so that a large one is never in memory.

@@ -17,7 +17,7 @@ use voting_gateway_base::audit::note_links;
 use voting_gateway_base::limits::{MAX_PAGE_LEN, page_len};
 use voting_gateway_base::problem::Problem;
 use voting_gateway_base::secrets::sha256_hex;
-use voting_gateway_mail::template::{Kind, Language, Template};
+use voting_gateway_mail::template::{Kind, Language, Template, TemplateError};
 use voting_gateway_mailings::mail::queue::{Delivery, DeliveryStatus, Mailing, MailingState, SkipReason, Totals};
 use voting_gateway_mailings::mail::{MailSettings, Pause, Retry, Templates, sample, wording};
 use voting_gateway_rolls::roll::Voter;
@@ -219,8 +219,10 @@ impl MailApi {
             return Ok(Json(MailTested { to }));
         };
         Err(match Retry::of(&error) {
-            Retry::Later | Retry::WhenOpen => Problem::new(Code::MailUnavailable, format!("it could not be sent: {error}")),
-            Retry::Never => Problem::new(Code::MailRefused, format!("the mail server refuses it: {error}")),
+            Retry::Later | Retry::WhenOpen => {
+                Problem::worded(Code::MailUnavailable, "refusal-mail-unsent", &[("cause", &error.to_string())])
+            }
+            Retry::Never => Problem::worded(Code::MailRefused, "refusal-mail-refused", &[("cause", &error.to_string())]),
         })
     }
 
@@ -479,11 +481,22 @@ fn check_phase(kind: Kind, election: &ElectionState, is_concluded: bool) -> Resu
     Err(Problem::new(Code::WrongPhase, detail))
 }
 
+fn invalid_words(error: &TemplateError, language: Language) -> Problem {
+    let problem = Problem::new(Code::InvalidWords, format!("{error} ({})", language.as_str()));
+    let (id, placeholder) = match error {
+        TemplateError::Unknown { unknown, .. } => ("reason-mail-placeholder", unknown.as_str()),
+        TemplateError::NoLink => ("reason-mail-no-link", "link"),
+        TemplateError::LinkInSubject => ("reason-mail-link-in-subject", ""),
+        TemplateError::Subject(_) => ("reason-mail-subject", ""),
+        TemplateError::Text => ("reason-mail-text", ""),
+    };
+    problem.translated(id, &[("language", &language.name()), ("placeholder", &format!("{{{placeholder}}}"))])
+}
+
 fn check_templates(words: Vec<MailWords>, kind: Kind) -> Result<Templates, Problem> {
     let checked = words.into_iter().map(|MailWords { language, subject, text }| {
         let language = Language::from(language);
-        let words = Template { subject, text }.checked(kind);
-        let words = words.map_err(|error| Problem::new(Code::InvalidWords, format!("{} ({})", error, language.as_str())))?;
+        let words = Template { subject, text }.checked(kind).map_err(|error| invalid_words(&error, language))?;
         Ok((language, words))
     });
     checked.collect()

@@ -269,7 +269,8 @@ impl MeetingsApi {
         if let Some(Err(error)) = starts_at.as_deref().map(str::parse::<Timestamp>) {
             return Err(Problem::invalid_field("starts_at", error));
         }
-        let quorum = quorum.unwrap_or_default().quorum().map_err(|error| Problem::invalid_at("quorum", error.to_string()))?;
+        let quorum = quorum.unwrap_or_default().quorum();
+        let quorum = quorum.map_err(|error| Problem::invalid_at("quorum", error.to_string()).translated("reason-quorum", &[]))?;
         let mut new = NewElection::default();
         new.title = title;
         new.description = description;

@@ -64,7 +64,7 @@ pub(super) fn add_groups(
         let name = group.name.clone().unwrap_or_default();
         let wrong =
             |reason| Problem::invalid_field(format!("contests[{index}].groups"), format!("the group `{name:.80}` {reason}"));
-        audiences.add_group(group).map_err(wrong)
+        audiences.add_group(group).map_err(|reason| wrong(reason).translated("reason-audience", &[]))
     })
 }
 

@@ -19,7 +19,7 @@ pub(super) fn requested_question(
 ) -> Result<Question, Problem> {
     let wrong = |field: &str, reason: String| Problem::invalid_field(format!("contests[{index}].{field}"), reason);
     if contest.options.iter().any(|option| is_kept_place(&option.name)) {
-        return Err(wrong("options", "one of these names is reserved".to_owned()));
+        return Err(wrong("options", "one of these names is reserved".to_owned()).translated("reason-name-reserved", &[]));
     }
     if contest.nominated == Some(true) {
         keep_places(contest).map_err(|reason| wrong("nominated", reason.to_owned()))?;
@@ -35,7 +35,7 @@ pub(super) fn requested_question(
         contest.ties.get_or_insert(TieRule::Fail);
     }
     let majority = contest.required_majority.map(RequiredMajority::try_from).transpose();
-    let majority = majority.map_err(|error| wrong("required_majority", error.to_string()))?;
+    let majority = majority.map_err(|error| wrong("required_majority", error.to_string()).translated("reason-majority", &[]))?;
     if let Some(required) = majority
         && let Some(named) = contest.majority.take()
         && !agrees(named, required)
@@ -53,13 +53,14 @@ pub(super) fn requested_question(
     }
     presentations.sort_by_key(|presentation| presentation.option);
     let audience = contest.audience.take().map(|audience| audiences.add(audience)).transpose();
+    let audience = audience.map_err(|reason| wrong("audience", format!("it {reason}")).translated("reason-audience", &[]))?;
     Ok(Question {
         is_motion,
         text: contest.text.take().unwrap_or_default(),
         attachments,
         majority,
         reopen: contest.reopen.map(|option| listed_at(contest, option)),
-        audience: audience.map_err(|reason| wrong("audience", format!("it {reason}")))?.flatten(),
+        audience: audience.flatten(),
         is_by_head: contest.by_head.unwrap_or_default(),
         presentations,
     })

@@ -3,7 +3,7 @@
 use voting_api::PartnerName;
 use voting_api::codes::Code;
 use voting_core::crypto::PublicKey;
-use voting_core::election::{ElectionDefinition, Phase, SERVER_TRUSTEE, Secrecy, SecrecyLevel, Trustee, Trustees};
+use voting_core::election::{DefinitionError, ElectionDefinition, Phase, SERVER_TRUSTEE, Secrecy, SecrecyLevel, Trustee, Trustees};
 use voting_core::state::{ElectionState, SealedState};
 use voting_gateway_base::problem::Problem;
 use voting_gateway_elections::elections::trustees::{Invitations, SERVER_MIN_BALLOTS, is_partner, is_person};
@@ -95,7 +95,10 @@ pub(super) fn requested_secrecy(
         (Some(SecrecyRule::Sealed) | None, Some(NewSealing { threshold, min_ballots, trustees })) => {
             let trustee = |(at, new): (usize, NewTrustee)| {
                 let key = new.key.as_deref().map(str::parse).transpose();
-                let key = key.map_err(|error| Problem::invalid_field(format!("sealing.trustees[{at}].key"), error))?;
+                let key = key.map_err(|error| {
+                    Problem::invalid_field(format!("sealing.trustees[{at}].key"), error)
+                        .translated("reason-trustee-key-typed", &[("name", &new.name)])
+                })?;
                 let name = if names_server(&new.name) { SERVER_TRUSTEE.to_owned() } else { new.name };
                 Ok(Trustee { key: keys.of(&name, key), name })
             };
@@ -121,7 +124,13 @@ pub(super) fn default_secrecy(
 ) -> Result<Secrecy, Problem> {
     if let Err(error) = definition.sealed_contests() {
         let detail = format!("secrecy: ballots are secret unless an election says `open`, but these cannot be. {error}");
-        return Err(Problem::new(Code::SecrecyUnsaid, detail));
+        let problem = Problem::new(Code::SecrecyUnsaid, detail);
+        return Err(match error {
+            DefinitionError::Unsealable { contest, .. } => {
+                problem.translated("reason-question-unsealable", &[("number", &(contest + 1).to_string())])
+            }
+            _ => problem.translated("reason-ballot-too-large", &[]),
+        });
     }
     Ok(office.cloned().map_or_else(|| keys.invitations.server_alone(), Secrecy::Sealed))
 }

@@ -181,9 +181,7 @@ impl VotesApi {
         if voting_gateway_elections::agenda::is_outdated(&self.0.ledgers.chains().of(id).replica.state(), election)
             && election.ballot_position(hash).is_none()
         {
-            let detail = "the meeting has amended this motion, so a vote on its original wording would not count; \
-                          vote on the new wording when the chair puts it to the meeting";
-            return Err(Problem::new(Code::OutOfOrder, detail));
+            return Err(Problem::worded(Code::OutOfOrder, "refusal-ballot-on-old-wording", &[]));
         }
         let roll = self.0.ledgers.meeting_of(election);
         if election.ballot_position(hash).is_none() {

@@ -334,8 +334,9 @@ pub fn typed_label(typed: &str) -> String {
     voting_gateway_lists::columns::normalized_address(typed).unwrap_or_else(|| typed.trim().to_owned())
 }
 
-fn unknown_voter(label: &str) -> Problem {
-    Problem::new(Code::UnknownVoter, format!("`{}` is not on the roll", label.chars().take(80).collect::<String>()))
+/// Returns the problem for a label that is not on the roll.
+pub fn unknown_voter(label: &str) -> Problem {
+    Problem::worded(Code::UnknownVoter, "refusal-voter-unknown", &[("label", &format!("{label:.80}"))])
 }
 
 #[cfg(test)]

@@ -83,18 +83,23 @@ impl Webhooks {
     /// Adds an endpoint. One with the same URL keeps its deliveries, is switched on, and gets the new secret.
     pub async fn add(&self, new: &NewWebhook) -> Result<AddedWebhook, Problem> {
         let invalid = |field: &str, reason: String| Problem::about_field(Code::InvalidWebhook, field, reason);
-        let url = address::parse(&new.url).map_err(|reason| invalid("url", reason))?;
+        let url = address::parse(&new.url).map_err(|reason| invalid("url", reason).translated("reason-webhook-url", &[]))?;
         let secret = match &new.secret {
             Some(given) => given.parse::<Secret>().map_err(|error| invalid("secret", error.to_string()))?.reveal(),
             None => new_secret()?,
         };
-        post::locate(&url, self.allows_private()).await.map_err(|reason| invalid("url", reason))?;
+        let located = post::locate(&url, self.allows_private()).await;
+        located.map_err(|reason| invalid("url", reason.clone()).translated("reason-webhook-host", &[("cause", &reason)]))?;
 
         // The id follows from the URL, so that two requests at once cannot add it twice.
         let Digest(digest) = Digest::of_parts("voting/webhook-endpoint/v1", &[&self.key, url.as_str().as_bytes()]);
         let id = HEXLOWER.encode(&digest[..ID_DIGITS / 2]);
         if self.storage.endpoints().await?.iter().filter(|other| other.id != id).count() >= MAX_ENDPOINTS {
-            return Err(Problem::new(Code::TooManyWebhooks, format!("a server has at most {MAX_ENDPOINTS} webhooks: remove one")));
+            return Err(Problem::worded(
+                Code::TooManyWebhooks,
+                "refusal-too-many-webhooks",
+                &[("most", &MAX_ENDPOINTS.to_string())],
+            ));
         }
         let sealed = Destination::new(url.to_string(), secret.clone()).seal(&self.key, &id)?;
         let endpoint = Endpoint::new(id, sealed, self.clock.now(), self.marks());
@@ -115,7 +120,7 @@ impl Webhooks {
     /// With `marks`, it also switches the endpoint on, and releases its waiting events.
     async fn set_secret(&self, id: &str, secret: String, marks: Option<&Marks>) -> Result<AddedWebhook, Problem> {
         let replace = |endpoint: &mut Endpoint| {
-            let unreadable = || Problem::new(Code::InvalidWebhook, "it was stored with other keys: remove it, and add it again");
+            let unreadable = || Problem::worded(Code::InvalidWebhook, "refusal-webhook-unreadable", &[]);
             let mut destination = self.destination(endpoint).ok_or_else(unreadable)?;
             destination.replace_secret(&secret, self.ledgers.machine_now());
             endpoint.sealed = destination.seal(&self.key, id)?;

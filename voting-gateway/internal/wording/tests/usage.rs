@@ -162,7 +162,7 @@ fn no_two_reasons_against_terms_are_alike() {
 /// A reason that German lacks would appear in English, and nothing else would fail.
 #[test]
 fn every_reason_translates_a_code_or_is_asked_for_with_its_values() {
-    let german = read("locales/de/refusals.ftl".into());
+    let german: String = files(Path::new("locales/de"), "ftl").into_iter().map(read).collect();
     let mut unused: Vec<_> = german.lines().filter_map(|line| Some(line.strip_prefix("reason-")?.split_once(" =")?.0)).collect();
     assert!(unused.len() > 20, "the search is blind");
     let codes = read(Path::new(GATEWAY).join("api/src/codes.rs"));

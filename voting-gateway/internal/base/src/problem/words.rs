@@ -1,4 +1,4 @@
-//! Words a refusal from the catalogue, `locales/TAG/refusals.ftl`.
+//! Words a refusal from the catalogue, `locales/TAG/refusals*.ftl`.
 //!
 //! The English message is the `detail`. The response has the other languages as `translations`, and a page picks its own. So the
 //! server need not know who asks, and a page loads no texts for it.

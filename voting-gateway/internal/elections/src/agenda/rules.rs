@@ -22,7 +22,8 @@ pub fn procedure(rules: MeetingRules) -> Result<Procedure, Problem> {
     let second_call = rules.second_call_quorum.map(|rule| rule.quorum()).transpose();
     let mut procedure = Procedure::default();
     procedure.has_casting_vote = rules.casting_vote.unwrap_or(false);
-    procedure.second_call = second_call.map_err(|error| Problem::invalid_field("rules.second_call_quorum", error))?;
+    procedure.second_call =
+        second_call.map_err(|error| Problem::invalid_field("rules.second_call_quorum", error).translated("reason-quorum", &[]))?;
     procedure.allows_representatives = rules.outside_holders.unwrap_or(false);
     Ok(procedure)
 }

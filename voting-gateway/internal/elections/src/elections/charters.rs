@@ -181,8 +181,8 @@ impl Elections {
         for (at, trustee) in trustees.trustees.iter_mut().enumerate() {
             if trustee.name != SERVER_TRUSTEE {
                 if self.custody.key(&trustee.key).await?.is_some() {
-                    let reason = format!("the server holds this key, so the trustee must be named `{SERVER_TRUSTEE}`");
-                    return Err(Problem::invalid_field(format!("sealing.trustees[{at}].key"), reason));
+                    let problem = Problem::worded(Code::InvalidDefinition, "refusal-key-is-servers", &[("name", SERVER_TRUSTEE)]);
+                    return Err(problem.about(&format!("sealing.trustees[{at}].key")));
                 }
             } else if trustee.key == placeholder || Some(trustee.key) == earlier {
                 trustee.key = match earlier {
@@ -190,8 +190,8 @@ impl Elections {
                     _ => self.custody.new_key().await?,
                 };
             } else {
-                let reason = format!("`{SERVER_TRUSTEE}` makes its own key: omit the key, or give this trustee another name");
-                return Err(Problem::invalid_field(format!("sealing.trustees[{at}].key"), reason));
+                let problem = Problem::worded(Code::InvalidDefinition, "refusal-name-is-servers", &[("name", SERVER_TRUSTEE)]);
+                return Err(problem.about(&format!("sealing.trustees[{at}].key")));
             }
         }
         Ok(())
@@ -200,8 +200,7 @@ impl Elections {
     /// Like [`with_key_of`], unless the trustees have been asked to delete that key.
     fn with_kept_key_of(&self, charter: Charter, earlier: &ElectionState) -> Result<Charter, Problem> {
         if self.rolls.keyring().is_erased(earlier.id()) {
-            let reason = format!("`{}` was erased, and its trustees may have deleted their keys", earlier.definition().title);
-            return Err(Problem::invalid_field("key_of", reason));
+            return Err(key_not_shared("refusal-key-of-erased", earlier));
         }
         with_key_of(charter, earlier)
     }
@@ -235,18 +234,22 @@ impl Elections {
     }
 }
 
+fn key_not_shared(id: &str, earlier: &ElectionState) -> Problem {
+    Problem::worded(Code::InvalidDefinition, id, &[("title", &earlier.definition().title)]).about("key_of")
+}
+
 /// Returns a charter with the trustees and the key of an earlier election.
 fn with_key_of(Charter { definition, terms }: Charter, earlier: &ElectionState) -> Result<Charter, Problem> {
-    let refused = |reason: &str| Err(Problem::invalid_field("key_of", format!("`{}` {reason}", earlier.definition().title)));
+    let refused = |id: &str| Err(key_not_shared(id, earlier));
     let secrecy = earlier.definition().secrecy.clone();
     match earlier.sealed().map(|sealed| sealed.ceremony()).filter(|ceremony| ceremony.outcome().is_some()) {
-        _ if earlier.id() == definition.id => refused("is this very election"),
-        _ if has_partner(earlier.definition()) => refused("has a partner, which makes a new key for every election"),
-        _ if has_partner(&definition) => refused("cannot lend its key to a draft that has a partner: choose trustees first"),
-        _ if secrecy.level() != SecrecyLevel::Guarded => refused("is not guarded by trustees, so it has no key to share"),
+        _ if earlier.id() == definition.id => refused("refusal-key-of-itself"),
+        _ if has_partner(earlier.definition()) => refused("refusal-key-of-partnered"),
+        _ if has_partner(&definition) => refused("refusal-key-for-partnered"),
+        _ if secrecy.level() != SecrecyLevel::Guarded => refused("refusal-key-of-unguarded"),
         // Its key may have been the reason.
-        _ if earlier.phase() == Phase::Cancelled => refused("was cancelled"),
-        None => refused("has not finished its key ceremony"),
+        _ if earlier.phase() == Phase::Cancelled => refused("refusal-key-of-cancelled"),
+        None => refused("refusal-key-of-unfinished"),
         Some(ceremony) => Ok(Charter {
             definition: ElectionDefinition { secrecy, ..definition },
             terms: terms.with_key_terms_of(&Terms::shared_key(ceremony.record().clone())),

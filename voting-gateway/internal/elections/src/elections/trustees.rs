@@ -121,9 +121,7 @@ impl Elections {
         if awaited.is_empty() {
             return Ok(());
         }
-        let detail =
-            format!("these trustees have not made their keys yet: {}. Send them their links, or name others", awaited.join(", "));
-        Err(Problem::new(Code::TrusteesAwaited, detail))
+        Err(Problem::worded(Code::TrusteesAwaited, "refusal-trustees-awaited", &[("names", &awaited.join(", "))]))
     }
 
     /// Returns the trustee whose link has this code.

@@ -84,7 +84,7 @@ impl Post {
 
     /// Returns the id for its next by-election. Two organisers who ask at the same time get the same, and so only one draft.
     pub fn next_id(&self) -> Result<ElectionId, Problem> {
-        self.next_id.ok_or_else(|| Problem::invalid_field("post", "this post has had too many elections"))
+        self.next_id.ok_or_else(|| Problem::worded(Code::InvalidDefinition, "refusal-post-exhausted", &[]).about("post"))
     }
 
     fn seating<'a>(&'a self, by_elections: &'a [(ByElection, Filling)]) -> Seating<'a> {

@@ -67,8 +67,7 @@ impl Rulebook {
                 return Ok(());
             };
             if record.insert(name.to_owned(), document.clone()).is_none() && record.len() > MAX_SAVED {
-                let detail = format!("the organisation has saved {MAX_SAVED} sets of rules: delete one, or replace one");
-                return Err(Problem::new(Code::TooManyRules, detail));
+                return Err(Problem::worded(Code::TooManyRules, "refusal-too-many-rules", &[("most", &MAX_SAVED.to_string())]));
             }
             Ok(())
         };

@@ -150,7 +150,10 @@ impl Files {
         };
         for Named { field, hash, kind, bytes } in named {
             let reason = match storage::update(&*self.store, hash, &claim).await? {
-                None => format!("no file with the hash {hash} is stored: upload it first"),
+                None => {
+                    let problem = Problem::invalid_field(field, format!("no file with the hash {hash} is stored: upload it first"));
+                    return Err(problem.translated("reason-file-gone", &[]));
+                }
                 Some(stored) if stored.kind != kind => format!("this file is a {}, not a {}", stored.kind.as_str(), kind.as_str()),
                 Some(stored) if bytes.is_some_and(|bytes| bytes != stored.bytes) => format!("this file has {} bytes", stored.bytes),
                 Some(_) => continue,

@@ -112,7 +112,9 @@ pub fn why_fixed(meeting: &ElectionState) -> Option<&'static str> {
 pub fn declared_beside(kept: Vec<Audience>, declared: &[NewAudience]) -> Result<Vec<Audience>, Problem> {
     let (mut builder, mut indexes) = (AudienceBuilder::shared(kept), Vec::new());
     for (at, audience) in declared.iter().enumerate() {
-        let wrong = |reason: &str| Problem::invalid_field(format!("audiences[{at}]"), format!("it {reason}"));
+        let wrong = |reason: &str| {
+            Problem::invalid_field(format!("audiences[{at}]"), format!("it {reason}")).translated("reason-audience", &[])
+        };
         let index = builder.add(audience.clone()).map_err(|reason| wrong(&reason))?;
         indexes.push(usize::from(index.ok_or_else(|| wrong("has neither groups nor exceptions"))?));
     }

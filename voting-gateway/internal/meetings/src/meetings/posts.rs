@@ -31,7 +31,7 @@ impl Meetings {
             return Err(Problem::new(Code::WrongPhase, "a vacancy can only follow a published result, or a meeting that is over"));
         }
         let found = self.posts(earlier).await?.into_iter().find(|post| post.key == key);
-        found.ok_or_else(|| Problem::invalid_field("post", "there is no such post, or it is waiting for a further round"))
+        found.ok_or_else(|| Problem::worded(Code::InvalidDefinition, "refusal-post-unknown", &[]).about("post"))
     }
 
     fn settled_votes(&self, earlier: &Arc<ElectionState>) -> Vec<(ElectionId, Vec<Settled>)> {

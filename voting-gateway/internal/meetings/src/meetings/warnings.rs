@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use voting_api::SecrecyWarning;
+use voting_api::codes::Code;
 use voting_core::election::{Charter, Contest, CountMethodId, ElectionDefinition, Phase, Question, Secrecy};
 use voting_core::ids::{Digest, Pseudonym};
 use voting_core::state::{Attendee, ElectionState, LedgerState, Voice, VoteState};
@@ -67,7 +68,7 @@ pub(super) fn motion(meeting: &ElectionState, audience: Option<&str>, question: 
     let names = meeting.terms().audiences();
     let index_of = |wanted: &str| {
         let found = (0..).zip(names).find_map(|(index, name)| (name == wanted).then_some(index));
-        found.ok_or_else(|| Problem::invalid_field("audience", "the meeting has no group with this name"))
+        found.ok_or_else(|| Problem::worded(Code::InvalidDefinition, "refusal-audience-unknown", &[]).about("audience"))
     };
     let question = Question { audience: audience.map(index_of).transpose()?, ..question };
     let mut definition = ElectionDefinition::clone(meeting.definition());

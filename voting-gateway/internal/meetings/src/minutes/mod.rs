@@ -205,7 +205,8 @@ impl Reader {
             let tags: Vec<_> = Language::all().map(Language::tag).collect();
             Problem::invalid_at("language", format!("minutes are available in these languages: {}", tags.join(", ")))
         };
-        let unknown_zone = |_| Problem::invalid_at("time_zone", "unknown time zone: write it like `Europe/Vienna`");
+        let unknown_zone =
+            |_| Problem::invalid_at("time_zone", "unknown time zone: write it like `Europe/Vienna`").translated("reason-zone", &[]);
         Ok(Self {
             language: match language {
                 Some(tag) => Language::find(tag).ok_or_else(unknown_language)?,

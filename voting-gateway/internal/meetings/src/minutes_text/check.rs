@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use voting_api::MinutesText;
+use voting_api::codes::Code;
 use voting_core::election::{MAX_TEXT_BYTES, MAX_TITLE_BYTES};
 use voting_core::text::tidied;
 use voting_gateway_base::problem::Problem;
@@ -27,7 +28,7 @@ pub(super) fn checked(given: &MinutesText, items: &BTreeSet<String>) -> Result<M
             continue;
         }
         if !items.contains(&note.item) {
-            return Err(Problem::invalid_field(field("item"), "this meeting has no item or amendment with this id"));
+            return Err(Problem::worded(Code::InvalidDefinition, "refusal-note-without-item", &[]).about(&field("item")));
         }
         if !seen.insert(&note.item) {
             return Err(Problem::invalid_field(field("item"), "this item is listed twice"));
@@ -49,7 +50,8 @@ fn passage(field: &str, given: &str) -> Result<String, Problem> {
 
 fn within(field: &str, text: String, max: usize) -> Result<String, Problem> {
     if text.len() > max {
-        return Err(Problem::invalid_field(field, format!("this is {} bytes long; the limit is {max}", text.len())));
+        let values: [(&str, &str); 2] = [("bytes", &text.len().to_string()), ("most", &max.to_string())];
+        return Err(Problem::worded(Code::InvalidDefinition, "refusal-text-bytes", &values).about(field));
     }
     Ok(text)
 }
@@ -87,5 +89,13 @@ mod tests {
             text.items.extend_from_within(..);
         });
         assert!(twice.starts_with("items[1].item: "));
+    }
+
+    #[test]
+    fn a_page_gets_the_reason_in_german_and_without_the_path() {
+        let problem = within("opening", "abc".to_owned(), 2).unwrap_err();
+        assert_eq!(problem.detail(), "opening: this is 3 bytes long; the limit is 2");
+        assert_eq!(problem.field_path(), Some("opening"));
+        assert_eq!(problem.sentences()["de"], "Der Text ist 3 Bytes lang, erlaubt sind 2.");
     }
 }

@@ -63,7 +63,8 @@ impl MinutesTexts {
             return Err(changed());
         }
         if to_json(&text)?.len() > MAX_BYTES {
-            return Err(Problem::invalid_at("items", format!("the text of the minutes can have at most {MAX_BYTES} bytes in all")));
+            let detail = format!("the text of the minutes can have at most {MAX_BYTES} bytes in all");
+            return Err(Problem::invalid_at("items", detail).translated("reason-text-too-long", &[]));
         }
         if !self.record(id)?.write_if(unchanged, &text).await? {
             return Err(changed());

@@ -65,7 +65,7 @@ impl Door {
         offered: &[Participant],
         search: &str,
     ) -> Result<Vec<Participant>, Problem> {
-        if let Ok(voter) = self.rolls.by_label(election.id(), search).await? {
+        if let Some(voter) = self.rolls.by_label(election.id(), search).await? {
             return Ok(vec![Participant::Member(voter)]);
         }
         if search.contains('@') {

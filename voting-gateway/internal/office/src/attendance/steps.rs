@@ -27,9 +27,7 @@ impl Door {
     ) -> Result<MeetingMember, Problem> {
         let person = match (named.label, named.code) {
             (Some(label), None) => self.rolls.participant_named(meeting, &label).await?,
-            (None, Some(code)) => {
-                self.rolls.participant_by_code(meeting.id(), &code).await?.map_err(|(code, detail)| Problem::new(code, detail))?
-            }
+            (None, Some(code)) => self.rolls.participant_by_code(meeting.id(), &code).await??,
             _ => return Err(Problem::new(Code::InvalidRequest, "give either `label` or `code`")),
         };
         let company = self.company(meeting).await?;

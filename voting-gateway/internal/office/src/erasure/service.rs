@@ -159,7 +159,9 @@ impl Erasures {
                 Ok(self.store.put(key, to_json(&Period { days, set_at: self.clock.now() })?, Condition::Any, None).await?)
             }
             Some(_) => {
-                Err(Problem::invalid_at("days", format!("the retention period must be between 1 and {MAX_RETENTION_DAYS} days")))
+                let detail = format!("the retention period must be between 1 and {MAX_RETENTION_DAYS} days");
+                Err(Problem::invalid_at("days", detail)
+                    .translated("reason-retention", &[("most", &MAX_RETENTION_DAYS.to_string())]))
             }
         }
     }

@@ -59,8 +59,7 @@ impl Helpdesk {
         let label = edit.label();
         let Some(other) = self.members.formerly(label).await?.filter(|other| !edit.is_about(other)) else { return Ok(()) };
         if self.is_on_a_roll(label).await? {
-            let detail = format!("a current roll still knows the member `{other}` as `{label}`: wait until that election is over");
-            return Err(Problem::new(Code::MemberExists, detail));
+            return Err(Problem::worded(Code::MemberExists, "refusal-label-still-used", &[("other", &other), ("label", label)]));
         }
         Ok(())
     }

@@ -12,7 +12,7 @@ use voting_gateway_base::problem::{LineError, Problem};
 use voting_gateway_elections::agenda::Instructions;
 use voting_gateway_ledger::keyring::ElectionSecret;
 use voting_gateway_ledger::ledger::members::roll_id;
-use voting_gateway_rolls::roll::Voter;
+use voting_gateway_rolls::roll::{Voter, unknown_voter};
 
 use super::service::{Paper, paper_of};
 
@@ -132,23 +132,23 @@ impl Paper {
             let found = if at < codes.len() {
                 self.rolls.by_code(roll_id(election), text).await?
             } else {
-                self.rolls.by_label(roll_id(election), text).await?
+                self.rolls.by_label(roll_id(election), text).await?.ok_or_else(|| unknown_voter(text))
             };
             match found {
                 Ok(voter) if self.rolls.is_struck(election, &voter.label).await? => {
-                    let message = format!("`{}` has been struck from the roll: set their envelope aside unopened", voter.label);
-                    unknown.push((Code::VoterStruck, LineError { line: at as u64 + 1, message }));
+                    unknown
+                        .push((at, Problem::worded(Code::VoterStruck, "refusal-envelope-of-struck", &[("label", &voter.label)])));
                 }
                 Ok(voter) => voters.extend(seen.insert(voter.label.clone()).then_some(voter)),
-                Err((code, message)) => unknown.push((code, LineError { line: at as u64 + 1, message })),
+                Err(problem) => unknown.push((at, problem)),
             }
         }
-        let Some((code, first)) = unknown.first() else { return Ok(voters) };
+        let Some((_, first)) = unknown.first() else { return Ok(voters) };
         if given == 1 {
-            return Err(Problem::new(*code, first.message.clone()));
+            return Err(first.clone());
         }
-        let problem =
-            Problem::new(*code, format!("{} of the {given} voters could not be found, so nothing was changed", unknown.len()));
-        Err(problem.with_lines(unknown.into_iter().take(MAX_NAMED).map(|(_, error)| error).collect()))
+        let detail = format!("{} of the {given} voters could not be found, so nothing was changed", unknown.len());
+        let line = |(at, problem): &(usize, Problem)| LineError { line: *at as u64 + 1, message: problem.detail().to_owned() };
+        Err(Problem::refused(first.code(), detail).with_lines(unknown.iter().take(MAX_NAMED).map(line).collect()))
     }
 }

@@ -18,7 +18,7 @@ use voting_gateway_ledger::keyring::ElectionSecret;
 use voting_gateway_ledger::ledger::{Ledgers, Plan};
 use voting_gateway_mailings::mail::Mail;
 use voting_gateway_rolls::proposals::{Proposals, Request, Resolution};
-use voting_gateway_rolls::roll::{Rolls, typed_label};
+use voting_gateway_rolls::roll::{Rolls, typed_label, unknown_voter};
 
 use super::strike::{Named, Strike, check_may_strike};
 
@@ -75,8 +75,8 @@ impl Strikes {
         }
         let (can_send, mut voters) = (self.mail.can_send().await?, BTreeMap::new());
         for label in labels {
-            let found = self.rolls.by_label(election.id(), &typed_label(label)).await?;
-            let voter = found.map_err(|(code, detail)| Problem::new(code, detail))?;
+            let label = typed_label(label);
+            let voter = self.rolls.by_label(election.id(), &label).await?.ok_or_else(|| unknown_voter(&label))?;
             if !election.determinations().is_struck(&secret.pseudonym(&voter.label)) {
                 self.rolls.check_entitled(election, &voter.label).await?;
                 let entitlement = self.rolls.entitlement(election, &voter).to_certified();

@@ -25,7 +25,7 @@ impl Guard {
     ///
     /// `administrator` is the address that home writes to when this server is away.
     pub async fn accept_link(&self, link: &str, administrator: Option<String>) -> Result<Pairing, Problem> {
-        let link = Link::parse(link).ok_or_else(|| bad_link("this is not a complete invitation link: copy all of it again"))?;
+        let link = Link::parse(link).ok_or_else(|| bad_link("refusal-invitation-incomplete", &[]))?;
         let (key, own_genesis) = (self.pairing_key(&link), self.ledgers.genesis().digest());
         let id = wire::pairing_id(link.genesis, &key.public());
         self.check_room(&link, &id).await?;
@@ -73,23 +73,20 @@ impl Guard {
 
     async fn check_room(&self, link: &Link, id: &str) -> Result<(), Problem> {
         if link.genesis == self.ledgers.genesis().digest() {
-            return Err(cannot_pair("this link is from this very server: send it to the other organisation's administrator"));
+            return Err(cannot_pair("refusal-invitation-own", &[]));
         }
         let homes = self.storage.homes().await?;
         if homes.iter().any(|home| home.id == id) {
-            return Err(bad_link("this server has already used this link"));
+            return Err(bad_link("refusal-invitation-used", &[]));
         }
         if let Some(home) = homes.iter().find(|home| !home.is_ending && home.genesis.digest() == link.genesis) {
-            return Err(cannot_pair(format!("this server is already the partner of {}: end that pairing first", home.name)));
+            return Err(cannot_pair("refusal-partner-already", &[("name", &home.name)]));
         }
         if homes.iter().filter(|home| home.ended_at.is_none()).count() >= MAX_HOMES {
-            return Err(cannot_pair(format!("this server is already the partner of {MAX_HOMES} others: end a pairing first")));
+            return Err(cannot_pair("refusal-partner-of-too-many", &[("most", &MAX_HOMES.to_string())]));
         }
         if !self.has_copy() {
-            return Err(cannot_pair(
-                "a partner needs a working continuous copy, because losing its half of a key loses the result: set one up, and \
-                 paste the link again",
-            ));
+            return Err(cannot_pair("refusal-partner-needs-copy", &[]));
         }
         Ok(())
     }
@@ -97,42 +94,38 @@ impl Guard {
     /// Returns the name and the address by which home's elections will name this server.
     async fn introduction(&self) -> Result<PartnerName, Problem> {
         let url = self.public_url.as_deref().filter(|url| url.starts_with("https://") || self.allows_private());
-        let url = url.ok_or_else(|| {
-            cannot_pair("voters must be able to reach a partner: set `public_url` to an https:// address, and paste the link again")
-        })?;
+        let url = url.ok_or_else(|| cannot_pair("refusal-partner-needs-https", &[]))?;
         let own = PartnerName::new(own_name(&self.organisation, &self.office).await?, url.trim_end_matches('/'));
         if can_be_trustee(&own) {
             return Ok(own);
         }
-        Err(cannot_pair(format!(
-            "ballots name a partner, so your organisation needs a name, and `public_url` may have at most {} characters",
-            PartnerName::MAX_BYTES
-        )))
+        Err(cannot_pair("refusal-partner-needs-name", &[("most", &PartnerName::MAX_BYTES.to_string())]))
     }
 
     async fn genesis_of(&self, link: &Link) -> Result<Genesis, Problem> {
         let found = Remote::genesis_at(&link.url, self.allows_private()).await;
-        let genesis = found.map_err(|error| bad_link(format!("the link leads to {}, but {error}", link.url)))?;
+        let genesis =
+            found.map_err(|error| bad_link("refusal-invitation-fails", &[("url", &link.url), ("cause", &error.to_string())]))?;
         if genesis.digest() == link.genesis {
             return Ok(genesis);
         }
-        Err(bad_link(format!("the server at {} is not the one that made this link: ask for a new one", link.url)))
+        Err(bad_link("refusal-invitation-of-other", &[("url", &link.url)]))
     }
 }
 
 fn not_joined(url: &str, error: &RemoteError) -> Problem {
-    let advice = match error {
-        RemoteError::Refused { code: Some(Code::InvalidPartnerLink), .. } => "; ask for a new link",
-        RemoteError::Unreachable(_) => "; try the same link again",
-        _ => "",
+    let id = match error {
+        RemoteError::Refused { code: Some(Code::InvalidPartnerLink), .. } => "refusal-invitation-spent",
+        RemoteError::Unreachable(_) => "refusal-invitation-unreachable",
+        _ => "refusal-invitation-fails",
     };
-    bad_link(format!("the link leads to {url}, but {error}{advice}"))
+    bad_link(id, &[("url", url), ("cause", &error.to_string())])
 }
 
-fn bad_link(detail: impl Into<String>) -> Problem {
-    Problem::new(Code::InvalidPartnerLink, detail)
+fn bad_link(id: &str, values: &[(&str, &str)]) -> Problem {
+    Problem::worded(Code::InvalidPartnerLink, id, values)
 }
 
-fn cannot_pair(detail: impl Into<String>) -> Problem {
-    Problem::new(Code::CannotPair, detail)
+fn cannot_pair(id: &str, values: &[(&str, &str)]) -> Problem {
+    Problem::worded(Code::CannotPair, id, values)
 }

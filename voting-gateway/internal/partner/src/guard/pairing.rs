@@ -39,7 +39,7 @@ impl Guard {
     pub async fn confirm(&self, id: &str) -> Result<Pairing, Problem> {
         let confirm = |home: &mut HomeRecord| {
             if home.is_ending {
-                return Err(invalid("this pairing has been ended: ask for a new link"));
+                return Err(Problem::worded(Code::InvalidPairing, "refusal-pairing-ended-ask", &[]));
             }
             home.is_confirmed = true;
             Ok(())
@@ -71,14 +71,12 @@ impl Guard {
             return Err(invalid(format!("only the administrator of {} can share its members' addresses", home.name)));
         }
         if home.ended_at.is_some() {
-            return Err(invalid("this pairing has ended"));
+            return Err(Problem::worded(Code::InvalidPairing, "refusal-pairing-over", &[]));
         }
         if change.objection_days.is_some_and(|days| !OBJECTION_DAYS.contains(&days)) {
-            return Err(invalid(format!(
-                "the time to object must be between {} and {} days",
-                OBJECTION_DAYS.start(),
-                OBJECTION_DAYS.end()
-            )));
+            let values: [(&str, &str); 2] =
+                [("least", &OBJECTION_DAYS.start().to_string()), ("most", &OBJECTION_DAYS.end().to_string())];
+            return Err(Problem::worded(Code::InvalidPairing, "refusal-objection-days", &values));
         }
         let scrutineer = match &change.scrutineer {
             Some(given) => Some(self.checked_scrutineer(given).await?),
@@ -137,20 +135,20 @@ impl Guard {
         }
         let mut scrutineer = given.clone();
         scrutineer.name = line(&given.name, PartnerName::MAX_BYTES);
-        scrutineer.email =
-            address::normalized(&given.email).ok_or_else(|| invalid("the scrutineer's email address is not valid"))?;
+        scrutineer.email = address::normalized(&given.email)
+            .ok_or_else(|| Problem::worded(Code::InvalidPairing, "refusal-scrutineer-address", &[]))?;
         if scrutineer.name.is_empty() {
-            return Err(invalid("give the scrutineer's name"));
+            return Err(Problem::worded(Code::InvalidPairing, "refusal-scrutineer-name", &[]));
         }
         if !self.mail.can_send().await? {
-            return Err(invalid("this server cannot tell members anything until you set up its mail"));
+            return Err(Problem::worded(Code::InvalidPairing, "refusal-scrutineer-needs-mail", &[]));
         }
         Ok(Some(scrutineer))
     }
 
     /// Checks that home answers at a new address. Anybody can show its genesis, but only home can sign an answer.
     async fn proven_url(&self, home: &HomeRecord, given: &str) -> Result<String, Problem> {
-        let url = server_url(given).ok_or_else(|| invalid("give the complete address, such as https://vote.example.org"))?;
+        let url = server_url(given).ok_or_else(|| Problem::worded(Code::InvalidPairing, "refusal-home-address", &[]))?;
         self.greet(home, &url).await?;
         Ok(url)
     }
@@ -176,7 +174,10 @@ impl Guard {
         let request = self.state_for(home);
         let remote = Remote::new(url, home.genesis.clone(), key, self.allows_private());
         let answer: Result<Work, _> = remote.ask(wire::WATCH, &request).await;
-        answer.map(drop).map_err(|error| invalid(format!("this server has looked for {} at {url}, but {error}", home.name)))
+        answer.map(drop).map_err(|error| {
+            let values: [(&str, &str); 3] = [("name", &home.name), ("url", url), ("cause", &error.to_string())];
+            Problem::worded(Code::InvalidPairing, "refusal-home-not-found", &values)
+        })
     }
 
     pub(super) async fn show_pairing(&self, home: HomeRecord) -> Result<Pairing, Problem> {

@@ -34,12 +34,11 @@ struct Invitation {
 impl Home {
     /// Makes an invitation. An earlier one stops working.
     pub async fn invite(&self) -> Result<PartnerInvitation, Problem> {
-        let no_address = "a partner needs this server's address: set `public_url`, and start the server again";
-        let url = self.public_url.as_deref().ok_or_else(|| Problem::new(Code::CannotPair, no_address))?;
+        let url =
+            self.public_url.as_deref().ok_or_else(|| Problem::worded(Code::CannotPair, "refusal-invitation-needs-url", &[]))?;
         let _one_at_a_time = self.inviting.lock().await;
         if let Some(other) = self.partners.pairings().await?.into_iter().find(|it| !it.is_ending && it.ended_at.is_none()) {
-            let detail = format!("this server is already paired with {}: end that pairing before you invite a partner", other.name);
-            return Err(Problem::new(Code::CannotPair, detail));
+            return Err(Problem::worded(Code::CannotPair, "refusal-paired-already", &[("name", &other.name)]));
         }
         let (link, expires_at) = (Link::new(url, self.genesis)?, self.clock.now().saturating_add(VALID_FOR));
         let (place, stored) = (invitation_key()?, to_json(&Invitation { token_hash: sha256_hex(&link.token), expires_at })?);

@@ -28,7 +28,7 @@ impl Home {
     pub async fn confirm(&self, id: &str) -> Result<Pairing, Problem> {
         let confirm = |pairing: &mut PairingRecord| {
             if pairing.is_ending {
-                return Err(invalid("this pairing has been ended: invite the partner again"));
+                return Err(Problem::worded(Code::InvalidPairing, "refusal-pairing-ended-invite", &[]));
             }
             pairing.is_confirmed = true;
             Ok(())
@@ -61,7 +61,7 @@ impl Home {
                 ));
             }
             if pairing.ended_at.is_some() {
-                return Err(invalid("this pairing has ended"));
+                return Err(Problem::worded(Code::InvalidPairing, "refusal-pairing-over", &[]));
             }
             pairing.shares_addresses = change.shares_addresses.unwrap_or(pairing.shares_addresses);
             Ok(())

@@ -111,8 +111,8 @@ impl MemberList {
 }
 
 fn taken(by: &Member) -> Problem {
-    let who = if by.details.name.is_empty() { "another member" } else { by.details.name.as_str() };
-    Problem::new(Code::MemberExists, format!("`{}` already belongs to {who}", by.label))
+    let id = if by.details.name.is_empty() { "refusal-label-taken" } else { "refusal-label-taken-by" };
+    Problem::worded(Code::MemberExists, id, &[("label", &by.label), ("name", &by.details.name)])
 }
 
 #[cfg(test)]

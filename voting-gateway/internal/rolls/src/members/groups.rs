@@ -152,11 +152,14 @@ impl Groups {
 impl GroupsBuilder {
     pub(super) fn new(headings: &[String]) -> Result<Self, Problem> {
         if headings.len() > MAX_COLUMNS {
-            return Err(unusable(format!("at most {MAX_COLUMNS} columns can make groups, not {}", headings.len())));
+            return Err(unusable(
+                "refusal-group-columns",
+                &[("most", &MAX_COLUMNS.to_string()), ("count", &headings.len().to_string())],
+            ));
         }
         let column = |heading: &String| match one_line(heading) {
             name if is_name(&name) && !name.is_empty() && !name.contains('=') => Ok(Column { name, values: Vec::new() }),
-            name => Err(unusable(format!("`{name:.80}` cannot make groups: give the column a short heading without `=`"))),
+            name => Err(unusable("refusal-group-heading", &[("name", &format!("{name:.80}"))])),
         };
         let columns = headings.iter().map(column).collect::<Result<_, _>>()?;
         Ok(Self { groups: Groups(columns), places: vec![HashMap::new(); headings.len()] })
@@ -169,9 +172,10 @@ impl GroupsBuilder {
             let values = cell.split(SEPARATORS).map(one_line).filter(|value| !value.is_empty());
             let mut values: Vec<_> = values.take(MAX_GROUPS_PER_CELL + 1).collect();
             if values.len() > MAX_GROUPS_PER_CELL || !values.iter().all(|value| is_name(value)) {
-                let place = line.map(|line| format!(" in line {line}")).unwrap_or_default();
-                let reason = "is too long or has invisible characters";
-                return Err(unusable(format!("`{}` cannot make groups: its value{place} {reason}", column.name)));
+                return Err(match line {
+                    Some(line) => unusable("refusal-group-value-in-line", &[("name", &column.name), ("line", &line.to_string())]),
+                    None => unusable("refusal-group-value", &[("name", &column.name)]),
+                });
             }
             if values.is_empty() {
                 values.push(String::new());
@@ -187,10 +191,7 @@ impl GroupsBuilder {
                 }
             }
             if column.values.len() > MAX_GROUPS {
-                return Err(unusable(format!(
-                    "`{}` cannot make groups: it has more than {MAX_GROUPS} different values",
-                    column.name
-                )));
+                return Err(unusable("refusal-group-values", &[("name", &column.name), ("most", &MAX_GROUPS.to_string())]));
             }
         }
         Ok(ids)
@@ -205,8 +206,8 @@ fn is_name(text: &str) -> bool {
     text.len() <= MAX_NAME_BYTES && !text.contains(char::is_control)
 }
 
-fn unusable(detail: String) -> Problem {
-    Problem::new(Code::InvalidGroups, detail)
+fn unusable(id: &str, values: &[(&str, &str)]) -> Problem {
+    Problem::worded(Code::InvalidGroups, id, values)
 }
 
 /// Returns the problem for a name that `owner` does not have.
@@ -261,5 +262,12 @@ mod tests {
         for cell in [value(MAX_GROUPS), value(0) + "x", "0;".repeat(MAX_GROUPS_PER_CELL + 1)] {
             assert!(builder.add(Some(1), [cell.as_str()]).unwrap_err().is(Code::InvalidGroups));
         }
+    }
+
+    #[test]
+    fn a_column_that_cannot_make_groups_is_named_in_german_too() {
+        let problem = GroupsBuilder::new(&["a=b".to_owned()]).map(drop).unwrap_err();
+        assert_eq!(problem.detail(), "`a=b` cannot make groups: give the column a short heading without `=`");
+        assert!(problem.sentences()["de"].starts_with("Aus „a=b“ lassen sich keine Gruppen bilden."));
     }
 }

@@ -85,7 +85,10 @@ impl MemberList {
         let mut places = BTreeSet::<usize>::new();
         for heading in group_by.headings() {
             match (known.get(&group_key(heading)), group_by) {
-                (None, GroupBy::Chosen(_)) => return Err(unknown("the file", "column", heading, names.iter().copied())),
+                (None, GroupBy::Chosen(_)) => {
+                    let problem = unknown("the file", "column", heading, names.iter().copied());
+                    return Err(problem.translated("reason-column-gone", &[("name", heading)]));
+                }
                 (place, _) => places.extend(place),
             }
         }

@@ -475,29 +475,27 @@ fn to_be_chosen(audience: &Audience) -> Problem {
 
 fn check_sizes(election: &ElectionState, sizes: &[Headcount]) -> Result<(), Problem> {
     let min = min_audience(election);
-    let detail = match election.terms().audiences().iter().zip(sizes).find(|(_, size)| size.voters < min) {
-        None => return Ok(()),
-        Some((name, Headcount { voters: 0, .. })) => format!(
-            "nobody on the roll is in the group `{name}`: check that the roll has its members, under the same member numbers or \
-             addresses as the member list"
-        ),
-        Some((name, Headcount { voters, .. })) => format!(
-            "fewer than {min} ballots are not decrypted, and the group `{name}` has only {voters}: widen it, or set up the \
-             election with a lower `min_ballots`"
-        ),
+    let Some((name, size)) = election.terms().audiences().iter().zip(sizes).find(|(_, size)| size.voters < min) else {
+        return Ok(());
     };
-    Err(Problem::new(Code::AudienceTooSmall, detail))
+    let id = if size.voters == 0 { "refusal-audience-empty" } else { "refusal-audience-small" };
+    let values: [(&str, &str); 3] = [("name", name), ("voters", &size.voters.to_string()), ("least", &min.to_string())];
+    Err(Problem::worded(Code::AudienceTooSmall, id, &values))
 }
 
 fn not_on_roll(audience: &Audience, labels: &[&str]) -> Option<Problem> {
-    let named: Vec<_> = labels.iter().take(MAX_NAMED).map(|label| format!("`{label:.80}`")).collect();
-    let who = match labels.len() {
+    let id = match labels.len() {
         0 => return None,
-        1 => format!("{}, who is", named.concat()),
-        2..=MAX_NAMED => format!("{}, who are", named.join(", ")),
-        all => format!("{} and {} more, who are", named.join(", "), all - MAX_NAMED),
+        1 => "refusal-exception-unknown",
+        2..=MAX_NAMED => "refusal-exceptions-unknown",
+        _ => "refusal-many-exceptions-unknown",
     };
-    Some(Problem::new(Code::ExceptionNotOnRoll, format!("the group `{}` leaves out {who} not on the roll", audience.name)))
+    Some(Problem::worded_by(Code::ExceptionNotOnRoll, id, |words| {
+        let quoted = |label: &&str| words.say("refusal-quoted-label", &[("label", &format!("{label:.80}"))]);
+        let named: Vec<_> = labels.iter().take(MAX_NAMED).map(quoted).collect();
+        let more = labels.len() - named.len();
+        [("name", audience.name.clone()), ("labels", named.join(", ")), ("more", more.to_string())]
+    }))
 }
 
 fn busy() -> Problem {

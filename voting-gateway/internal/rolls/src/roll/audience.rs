@@ -261,7 +261,7 @@ pub(super) fn check_size(audiences: &[Audience]) -> Result<(), Problem> {
         return Ok(());
     }
     let detail = format!("the questions' groups name so many values and people that they exceed {MAX_BYTES} bytes");
-    Err(Problem::invalid_at("contests", detail))
+    Err(Problem::invalid_at("contests", detail).translated("reason-audiences-too-large", &[]))
 }
 
 fn key(election: ElectionId) -> Result<StoreKey, StoreError> {

@@ -107,7 +107,10 @@ fn first_in_plain_votes(charter: &Charter) -> Option<(usize, usize)> {
 /// Refuses a roll on which one ballot from a small group would cost a question its result. `remedy` says what to do instead.
 pub(super) fn check_groups_suffice(risks: &[ChangeRisk], remedy: &str) -> Result<(), Problem> {
     match risks.iter().find(|risk| risk.kind == RiskKind::SmallGroup) {
-        Some(risk) => Err(Problem::new(Code::AudienceTooSmall, format!("{}. {remedy}", risk.message))),
+        Some(risk) => {
+            let problem = Problem::new(Code::AudienceTooSmall, format!("{}. {remedy}", risk.message));
+            Err(problem.translated("reason-small-group", &[("title", &risk.title), ("least", &risk.needed.to_string())]))
+        }
         None => Ok(()),
     }
 }

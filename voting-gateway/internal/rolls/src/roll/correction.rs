@@ -42,10 +42,8 @@ impl Correction {
             voter.weight = weight.in_parts(voter.decimals);
             if !(1..=MAX_WEIGHT).contains(&voter.weight) {
                 let (least, most) = (voter.scale().format(1_u64), Weight::largest(voter.decimals));
-                return Err(Problem::new(
-                    Code::InvalidWeight,
-                    format!("the weight is {weight}; it must be between {least} and {most}"),
-                ));
+                let values: [(&str, &str); 3] = [("weight", &weight.to_string()), ("least", &least), ("most", &most.to_string())];
+                return Err(Problem::worded(Code::InvalidWeight, "refusal-weight-range", &values));
             }
         }
         if let Some(undeliverable) = &self.undeliverable {

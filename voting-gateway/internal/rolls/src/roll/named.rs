@@ -9,19 +9,17 @@ use voting_gateway_lists::search::Search;
 
 use super::participant::Participant;
 use super::service::Rolls;
-use super::{AccessCode, CodeOwner, Voter};
+use super::{AccessCode, CodeOwner, Voter, unknown_voter};
 
-/// A voter, or the reason why a code or a label belongs to none.
-pub(super) type Found<T = Voter> = Result<T, (Code, String)>;
+/// A voter, or the reason why a code belongs to none.
+pub(super) type Found<T = Voter> = Result<T, Problem>;
 
 impl Rolls {
     /// Finds a voter by their access code, or by the link that ends with it.
     pub async fn by_code(&self, id: ElectionId, scanned: &str) -> Result<Found, StoreError> {
         Ok(self.participant_by_code(id, scanned).await?.and_then(|found| match found {
             Participant::Member(voter) => Ok(voter),
-            Participant::Representative(_) => {
-                Err((Code::UnknownVoter, "this code belongs to a representative; name the member whom they vote for".to_owned()))
-            }
+            Participant::Representative(_) => Err(Problem::worded(Code::UnknownVoter, "refusal-code-of-representative", &[])),
         }))
     }
 
@@ -38,20 +36,18 @@ impl Rolls {
             if let Some(label) = label
                 && self.is_entry_outdated(id, &label).await?
             {
-                return Ok(Err((
-                    Code::StoreOutdated,
-                    "the server has lost recent changes, so this code may have been replaced".to_owned(),
-                )));
+                let detail = "the server has lost recent changes, so this code may have been replaced";
+                return Ok(Err(Problem::new(Code::StoreOutdated, detail)));
             }
             match owner {
                 CodeOwner::Voter(voter) => return Ok(Ok(Participant::Member(*voter))),
                 CodeOwner::Representative(representative) => return Ok(Ok(Participant::Representative(*representative))),
-                CodeOwner::Replaced => return Ok(Err((Code::PaperCodeReplaced, Code::PaperCodeReplaced.detail().to_owned()))),
+                CodeOwner::Replaced => return Ok(Err(Code::PaperCodeReplaced.into())),
                 CodeOwner::Unknowable => reason = Code::ElectionSecretMissing,
                 CodeOwner::Nobody => reason = Code::PaperCodeUnknown,
             }
         }
-        Ok(Err((reason, reason.detail().to_owned())))
+        Ok(Err(reason.into()))
     }
 
     /// Returns the first `limit` voters whose name has all of these words.
@@ -68,7 +64,7 @@ impl Rolls {
     /// Finds a voter by their label, if a link would let them vote.
     pub async fn voter_with_link(&self, election: &ElectionState, label: &str) -> Result<Voter, Problem> {
         self.ledgers.check_not_erased(election.id())?;
-        let voter = self.by_label(election.id(), label).await?.map_err(|(code, detail)| Problem::new(code, detail))?;
+        let voter = self.by_label(election.id(), label).await?.ok_or_else(|| unknown_voter(label))?;
         if self.is_struck(election, &voter.label).await? {
             return Err(Code::VoterStruck.into());
         }
@@ -82,13 +78,13 @@ impl Rolls {
     }
 
     /// Finds a voter by their label.
-    pub async fn by_label(&self, id: ElectionId, label: &str) -> Result<Found, StoreError> {
+    pub async fn by_label(&self, id: ElectionId, label: &str) -> Result<Option<Voter>, StoreError> {
         // Addresses are on the roll in lower case.
         for spelling in [label.trim().to_owned(), label.trim().to_lowercase()] {
             if let Some(voter) = self.voter(id, &spelling).await? {
-                return Ok(Ok(voter));
+                return Ok(Some(voter));
             }
         }
-        Ok(Err((Code::UnknownVoter, format!("`{}` is not on the roll", label.chars().take(80).collect::<String>()))))
+        Ok(None)
     }
 }

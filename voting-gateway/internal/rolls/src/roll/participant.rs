@@ -109,7 +109,7 @@ impl Rolls {
 
     /// Finds whom the office means: a member by their label or by an address that is theirs alone, or a representative by their id.
     pub async fn participant_named(&self, election: &ElectionState, typed: &str) -> Result<Participant, Problem> {
-        if let Ok(voter) = self.by_label(election.id(), typed).await? {
+        if let Some(voter) = self.by_label(election.id(), typed).await? {
             return Ok(Participant::Member(voter));
         }
         let found = if typed.contains('@') {

@@ -130,7 +130,7 @@ impl Rolls {
     ) -> Result<(Voter, ShortLink), Problem> {
         let id = election.id();
         self.ledgers.check_not_erased(id)?;
-        let voter = self.by_label(id, label).await?.map_err(|(code, detail)| Problem::new(code, detail))?;
+        let voter = self.by_label(id, label).await?.ok_or_else(|| super::unknown_voter(label))?;
         if self.is_struck(election, &voter.label).await? {
             return Err(Code::VoterStruck.into());
         }

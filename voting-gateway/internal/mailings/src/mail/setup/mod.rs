@@ -143,14 +143,14 @@ impl Mail {
             None => Stored { id: random_hex()?, settings, secret, consents: 0 },
         };
         if stored.settings.user.is_some() && stored.secret.is_none() {
-            let secret = if stored.settings.oauth.is_some() { "client secret" } else { "password" };
-            return Err(invalid(format!("enter the {secret}; a stored one is not kept when the servers or the account change")));
+            let id = if stored.settings.oauth.is_some() { "refusal-mail-client-secret" } else { "refusal-mail-password" };
+            return Err(Problem::worded(Code::InvalidMailSetup, id, &[]));
         }
         if let Some(oauth) = &stored.settings.oauth {
             oauth::endpoint(&oauth.authorize_url).map_err(invalid)?;
         }
         if stored.settings.certificates.as_ref().is_some_and(|text| !text.contains("-----BEGIN CERTIFICATE-----")) {
-            return Err(invalid("that is no certificate in the PEM format"));
+            return Err(Problem::worded(Code::InvalidMailSetup, "refusal-mail-certificate", &[]));
         }
         self.post_of(&stored).map_err(invalid)?;
         self.vault().save(&stored, None, unchanged).await?;
@@ -198,8 +198,7 @@ impl Mail {
     /// Redeems the provider's answer, and keeps the refresh token.
     pub async fn take_consent(&self, by: &str, state: &str, code: &str) -> Result<(), Problem> {
         self.check_open_to_setup()?;
-        let stale =
-            || Problem::new(Code::MailConsentFailed, "this answer is too old, or to somebody else's request: connect again");
+        let stale = || Problem::worded(Code::MailConsentFailed, "refusal-mail-consent-stale", &[]);
         let state = self.vault().open::<State>(STATE_PURPOSE, state.as_bytes());
         let state = state.filter(|state| state.by == by && self.clock.now() < state.expires_at).ok_or_else(stale)?;
         let (stored, unchanged) = self.vault().load().await?;

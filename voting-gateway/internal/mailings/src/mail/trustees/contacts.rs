@@ -200,7 +200,8 @@ fn typed_address(change: &ContactChange) -> Result<Option<Address>, Problem> {
         None => Ok(None),
         Some("") => Ok(Some(Address::Removed)),
         Some(typed) => normalized_address(typed).map(|address| Some(Address::Given(address))).ok_or_else(|| {
-            Problem::with_second_status(Code::InvalidRequest, format!("`{}` is not an email address", quoted(typed)))
+            let problem = Problem::with_second_status(Code::InvalidRequest, format!("`{}` is not an email address", quoted(typed)));
+            problem.translated("reason-address", &[("address", &quoted(typed))])
         }),
     }
 }

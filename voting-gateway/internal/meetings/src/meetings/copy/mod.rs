@@ -51,7 +51,8 @@ impl Meetings {
         let starts_at = request.starts_at.as_deref().map(str::parse::<Timestamp>).transpose();
         let opens_at = starts_at.map_err(|error| Problem::invalid_field("starts_at", error))?.unwrap_or(NO_START);
         let place = request.place.as_deref().unwrap_or_default().trim();
-        check_paragraph(place, MAX_REASON_BYTES).map_err(|error| Problem::invalid_field("place", error))?;
+        check_paragraph(place, MAX_REASON_BYTES)
+            .map_err(|error| Problem::invalid_field("place", error).translated("reason-place", &[]))?;
 
         let derived = derive(earlier, Start::Afresh, |Charter { definition, terms }| {
             let title = request.title.clone();
