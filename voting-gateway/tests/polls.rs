@@ -89,6 +89,7 @@ async fn a_refusal_leaves_no_election() {
     let (_, preview) = gateway.post("/polls/preview", Some(&admin), json!(PollVoters::listed(b"Name\nAnn\nBen"))).await;
     assert_eq!((&preview["voters"], &preview["is_too_small"]), (&json!(2), &json!(true)));
     assert_eq!(preview["notes"], json!(["line 1, `Name`, is taken for a heading"]));
+    assert_eq!((&preview["findings"][0]["code"], &preview["findings"][0]["value"]), (&json!("line_heading"), &json!("Name")));
     for list in ["Ann\nBen\nann", "Ann\nBen\nann <ann@example.org>"] {
         let (_, preview) = gateway.post("/polls/preview", Some(&admin), json!(PollVoters::listed(list.as_bytes()))).await;
         assert_eq!(preview["notes"], json!(["`ann` is listed more than once, and each line gets a vote of its own"]));

@@ -18,6 +18,11 @@ pub(super) fn describe(spec: &mut Value) {
         spec["components"]["schemas"][name] = json!(schema);
     }
     describe_fields(&mut spec["components"]["schemas"]["ProblemBody"]);
+    // The Rust type is released and cannot grow.
+    for name in ["code", "value", "other"] {
+        let description = "As in `ListProblem`. Present if the line is one of a voter list.";
+        spec["components"]["schemas"]["LineError"]["properties"][name] = json!({"type": "string", "description": description});
+    }
     for response in Problem::meta().responses {
         let Some(status) = response.status.and_then(|status| StatusCode::from_u16(status).ok()) else { continue };
         let name = status.canonical_reason().unwrap_or(status.as_str()).replace(' ', "");

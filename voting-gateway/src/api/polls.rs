@@ -26,7 +26,7 @@ use voting_gateway_rolls::roll::{List, Unlisted, are_weights_telling};
 
 use super::elections::ElectionsApi;
 use super::mail::address_of;
-use super::models::{MajorityRule, NewPoll, PollPreview, PollVoters, StartedPoll};
+use super::models::{ListFinding, MajorityRule, NewPoll, PollPreview, PollVoters, StartedPoll};
 use super::questions::default_contest;
 use super::sealing::name_partner;
 use super::upload::{VoterList, blocking, read_list};
@@ -57,7 +57,7 @@ enum PollResponse {
 struct Electorate {
     list: List,
     is_member_list: bool,
-    notes: Vec<String>,
+    notes: Vec<ListFinding>,
     table: Option<String>,
 }
 
@@ -168,13 +168,18 @@ impl PollsApi {
 
     /// Returns what both the preview and the start say about the voters.
     async fn outlook(&self, electorate: &Electorate, answers: usize) -> Result<PollPreview, Problem> {
+        let mut notes = electorate.notes.clone();
+        if electorate.is_weighted() {
+            notes.push(note("weighted", "", 0, "the voters have weights, and their votes count accordingly".to_owned()));
+        }
         let mut preview = Fields::<PollPreview> {
             voters: electorate.size(),
             by_mail: if self.0.mail.can_send().await? { electorate.with_address() } else { 0 },
             is_too_small: electorate.size() < MIN_SECRET_VOTERS,
             weights_may_reveal: false,
             needs_trustees: self.has_trustees(),
-            notes: electorate.notes.clone(),
+            notes: notes.iter().map(|note| note.message.clone()).collect(),
+            findings: Some(notes),
             table: None,
         }
         .build();
@@ -186,7 +191,6 @@ impl PollsApi {
             return Err(Problem::new(Code::RollBelowMinBallots, detail));
         }
         if electorate.is_weighted() {
-            preview.notes.push("the voters have weights, and their votes count accordingly".to_owned());
             preview.weights_may_reveal = self.weights_may_reveal(electorate, answers).await?;
         }
         Ok(preview)
@@ -226,8 +230,10 @@ impl PollsApi {
         let (plain, bytes) = blocking(move || (read_lines(&bytes), bytes)).await?;
         let (people, notes, table) = match plain {
             Some(PlainList { people, heading, table }) => {
-                let note = heading.map(|(line, text)| format!("line {line}, `{text}`, is taken for a heading"));
-                let mut notes = Vec::from_iter(note);
+                let mut notes = Vec::new();
+                if let Some((line, text)) = heading {
+                    notes.push(note("line_heading", &text, line, format!("line {line}, `{text}`, is taken for a heading")));
+                }
                 notes.extend(repeated_names(&people.list));
                 (people, notes, Some(table))
             }
@@ -360,8 +366,7 @@ fn election_of(poll: &NewPoll) -> Result<NewElection, Problem> {
         let words: Vec<&str> = answer.split_whitespace().collect();
         // Upper case also unifies `ß` with `ss`. An empty answer is refused later, for being empty.
         if !words.is_empty() && !seen.insert(words.join(" ").to_uppercase()) {
-            let detail = format!("the answer `{}` is there twice, which would split its votes: remove one", answer.trim());
-            return Err(Problem::new(Code::InvalidRequest, detail));
+            return Err(Problem::worded(Code::InvalidRequest, "refusal-answer-twice", &[("answer", answer.trim())]));
         }
     }
     let title = poll.question.trim().to_owned();
@@ -369,9 +374,7 @@ fn election_of(poll: &NewPoll) -> Result<NewElection, Problem> {
     let usual = default_contest(title.clone(), CountMethodId::Plurality, answers);
     // The editor only cautions against it, but a quick vote has no draft to correct.
     if Bylaws::none().cautions(&usual).iter().any(|caution| caution.id() == "caution-abstention") {
-        let detail = "remove the answer for abstaining: it would count like any other, and could win or defeat a majority. \
-                      Voters can always leave their ballot blank";
-        return Err(Problem::new(Code::InvalidRequest, detail));
+        return Err(Problem::worded(Code::InvalidRequest, "refusal-answer-abstains", &[]));
     }
     // By default, only answers such as Yes and No fail on a tie.
     let contest = if matches!(usual.thresholds.ties(), Ties::Fail) {
@@ -387,34 +390,53 @@ fn election_of(poll: &NewPoll) -> Result<NewElection, Problem> {
     Ok(new)
 }
 
+fn note(code: &str, value: &str, count: u64, message: String) -> ListFinding {
+    ListFinding {
+        code: code.to_owned(),
+        is_warning: true,
+        value: value.to_owned(),
+        other: String::new(),
+        count,
+        message,
+        remedy: None,
+    }
+}
+
 /// Says who may have been typed twice: in other capitals, or with and without an address.
-fn repeated_names(list: &List) -> Vec<String> {
+fn repeated_names(list: &List) -> Vec<ListFinding> {
     let mut seen = HashSet::new();
     let mut notes = Vec::new();
     for name in list.voters.iter().filter_map(|voter| voter.name.as_deref()) {
         if !name.is_empty() && !seen.insert(name.to_lowercase()) && notes.len() < MAX_NOTED_ROWS {
-            notes.push(format!("`{name}` is listed more than once, and each line gets a vote of its own"));
+            notes.push(note(
+                "listed_twice",
+                name,
+                0,
+                format!("`{name}` is listed more than once, and each line gets a vote of its own"),
+            ));
         }
     }
     notes
 }
 
 /// Says which rows of a table are not read as voters, and what may be wrong with the others.
-fn notes_on(table: &ParsedList) -> Vec<String> {
+fn notes_on(table: &ParsedList) -> Vec<ListFinding> {
     let mut notes = Vec::new();
-    notes.extend(table.headings().map(|line| format!("line {line} is taken for headings")));
-    notes.extend(table.findings().filter(|finding| finding.is_warning).map(|finding| finding.message));
+    notes.extend(table.headings().map(|line| note("line_headings", "", line, format!("line {line} is taken for headings"))));
+    notes.extend(table.findings().filter(|finding| finding.is_warning));
     let Some(ignored) = table.ignored() else { return notes };
     let named = ignored.rows.len().min(MAX_NOTED_ROWS);
     for row in ignored.rows.iter().take(named) {
-        notes.push(format!("line {}, `{}`, is left out: {}", row.row, row.text, row.message));
+        let message = format!("line {}, `{}`, is left out: {}", row.row, row.text, row.message);
+        notes.push(ListFinding { other: row.reason.clone(), ..note("line_left_out", &row.text, row.row, message) });
     }
     if ignored.row_count > named as u64 {
-        notes.push(format!("{} lines are left out in all", ignored.row_count));
+        notes.push(note("left_out_in_all", "", ignored.row_count, format!("{} lines are left out in all", ignored.row_count)));
     }
     if ignored.column_count > 0 {
         let names: Vec<_> = ignored.columns.iter().map(|column| column.name.as_str()).collect();
-        notes.push(format!("these columns are not read: {}", names.join(", ")));
+        let names = names.join(", ");
+        notes.push(note("columns_ignored", &names, ignored.column_count, format!("these columns are not read: {names}")));
     }
     notes
 }

@@ -3,6 +3,7 @@
 use data_encoding::BASE64;
 use serde::{Deserialize, Serialize};
 
+use super::ListFinding;
 use super::declare::complete;
 
 /// The warning for the organiser of a sealed election whose weights may reveal votes.
@@ -82,6 +83,9 @@ complete! {
         pub needs_trustees: bool,
         /// What was left out of the list or may be wrong with it, in English.
         pub notes: Vec<String>,
+        /// The `notes` with their codes and values, so that a page can word them. For a code that begins with `line_`, `count` is the line.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub findings: Option<Vec<ListFinding>>,
         /// A list with one person on each line, as a table that an import reads.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub table: Option<String>,

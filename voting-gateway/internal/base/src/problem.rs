@@ -9,6 +9,7 @@ mod words;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use voting_api::ListProblem;
 use voting_api::codes::Code;
 pub use voting_api::{LineError, ProblemBody};
 use voting_core::entry::EntryError;
@@ -41,6 +42,8 @@ struct Details {
     field: Option<Field>,
     /// The explanation without the path of the field, if the `detail` has that.
     reason: Option<String>,
+    /// The `errors` of the body with their codes and values, from which a page words them.
+    lines: Vec<ListProblem>,
     /// The election that the request has created, although it failed.
     election: Option<ElectionId>,
     /// The explanation in each language into which it has been translated.
@@ -140,6 +143,13 @@ impl Problem {
         self
     }
 
+    /// Like [`Self::with_lines`], for errors that have a code.
+    pub fn with_list_problems(mut self, lines: Vec<ListProblem>) -> Self {
+        let errors = lines.iter().map(|problem| LineError { line: problem.line, message: problem.message.clone() }).collect();
+        self.0.lines = lines;
+        self.with_lines(errors)
+    }
+
     /// Adds the explanation in whole sentences, by language.
     pub fn with_translations(mut self, translations: BTreeMap<String, String>) -> Self {
         self.0.translations = translations;
@@ -200,8 +210,15 @@ impl Problem {
             request_id: REQUEST_ID.try_with(Clone::clone).ok(),
             ..ProblemBody::default()
         };
-        let details =
-            Details { body, field: None, reason: None, election: None, translations: BTreeMap::new(), retry_after_seconds: 1 };
+        let details = Details {
+            body,
+            field: None,
+            reason: None,
+            lines: Vec::new(),
+            election: None,
+            translations: BTreeMap::new(),
+            retry_after_seconds: 1,
+        };
         Self(Box::new(details)).translated(&format!("reason-{code}"), &[])
     }
 }

@@ -231,7 +231,7 @@ impl From<&Issue> for ListProblem {
 pub fn refused_list(issues: &[Issue]) -> Problem {
     let (noun, verb) = if issues.len() == 1 { ("line", "is") } else { ("lines", "are") };
     let detail = format!("{} {noun} {verb} invalid; nothing was added", issues.len());
-    Problem::new(Code::InvalidVoters, detail).with_lines(issues.iter().map(LineError::from).collect())
+    Problem::new(Code::InvalidVoters, detail).with_list_problems(issues.iter().map(ListProblem::from).collect())
 }
 
 /// Like [`refused_list`], for people who were sent as data. They are entries, not lines or rows.

@@ -34,12 +34,15 @@ impl IntoResponse for Problem {
         // The editor shows these beside its fields, where a text for a terminal would be out of place.
         let is_for_editor = self.is(Code::InvalidDefinition) || self.is(Code::InvalidRules);
         let translations = if is_for_editor { self.sentences() } else { self.0.translations.clone() };
-        let Details { mut body, field, election, retry_after_seconds, .. } = *self.0;
+        let Details { mut body, field, lines, election, retry_after_seconds, .. } = *self.0;
         // A problem that arose on a blocking thread could not know its request.
         body.request_id = body.request_id.or_else(|| super::REQUEST_ID.try_with(Clone::clone).ok());
         let mut json = body.to_json().unwrap_or_default();
         if let Some(field) = field {
             field.add_to(&mut json);
+        }
+        if !lines.is_empty() {
+            json["errors"] = serde_json::json!(lines);
         }
         if let Some(id) = election {
             json["election_id"] = serde_json::json!(id.to_string());
@@ -125,6 +128,26 @@ mod tests {
         assert_eq!(body["election_id"], id.as_str());
         let detail = body["detail"].as_str().unwrap();
         assert!(detail.contains(&id) && detail.contains(cause.detail()), "{detail}");
+    }
+
+    #[test]
+    fn what_a_voter_can_be_refused_has_all_four_languages() {
+        let amended = Problem::worded(Code::OutOfOrder, "refusal-ballot-on-old-wording", &[]);
+        let codes = [Code::OptionWithdrawn, Code::StepSequence, Code::TooManyChallenges, Code::UnknownVoter, Code::NotCopiedYet];
+        for problem in codes.map(Problem::from).into_iter().chain([amended]) {
+            let sentences = problem.sentences();
+            assert!(["de", "en", "es", "fr"].iter().all(|tag| sentences.contains_key(*tag)), "{}", problem.code());
+        }
+    }
+
+    #[tokio::test]
+    async fn the_lines_of_a_list_keep_their_codes_and_values() {
+        let line = serde_json::json!({"line": 3, "code": "address", "value": "ada@", "other": "", "message": "not an address"});
+        let problem = Problem::from(Code::InvalidVoters).with_list_problems(vec![serde_json::from_value(line.clone()).unwrap()]);
+        assert_eq!(problem.clone().into_body().errors.unwrap()[0].message, "not an address");
+        let body: serde_json::Value =
+            serde_json::from_str(&problem.into_response().into_body().into_string().await.unwrap()).unwrap();
+        assert_eq!(body["errors"][0], line);
     }
 
     #[tokio::test]

@@ -22,6 +22,7 @@ import { AdminProblem } from './AdminProblem';
 import { SelectField } from './fields';
 import { GroupPicker } from './GroupPicker';
 import { JobProgress } from './JobProgress';
+import { ProblemText } from './list/ProblemText';
 import { useRollFacts } from './useRollFacts';
 
 /** The value that stands for the member list among the ids of elections. */
@@ -140,9 +141,11 @@ function Outcome({ filled }: { filled: RollFilled }): ReactElement {
   if (errors.length > 0) {
     return (
       <Notice tone="warning" title={t('conflicts')}>
-        <ul className="lines" lang="en">
-          {errors.slice(0, MAX_SHOWN_ERRORS).map(({ line, message }) => (
-            <li key={line}>{message}</li>
+        <ul className="lines">
+          {errors.slice(0, MAX_SHOWN_ERRORS).map((problem) => (
+            <li key={problem.line}>
+              <ProblemText problem={problem} />
+            </li>
           ))}
         </ul>
       </Notice>

@@ -4,6 +4,9 @@ import { useTranslations } from 'use-intl';
 import { problemFrom } from 'voting-sdk/api/problem';
 import { Notice } from '../../../ui/Notice';
 import { AdminProblem } from '../AdminProblem';
+import { FindingText } from '../list/Findings';
+import { ProblemText } from '../list/ProblemText';
+import type { Finding } from '../list/upload';
 import { RevealingWeights } from '../WeightsWarning';
 import type { Preview } from './service';
 
@@ -12,7 +15,7 @@ const LISTED_MAX = 10;
 
 export function Outlook({ preview }: { preview: Preview }): ReactNode {
   const t = useTranslations('desk.poll');
-  const { voters, by_mail: mailed, notes } = preview;
+  const { voters, by_mail: mailed, findings = [] } = preview;
   if (preview.needs_trustees) {
     return (
       <Notice tone="warning" title={t('trustees')}>
@@ -29,9 +32,9 @@ export function Outlook({ preview }: { preview: Preview }): ReactNode {
         </Notice>
       )}
       {preview.weights_may_reveal && <RevealingWeights />}
-      {notes.length > 0 && (
+      {findings.length > 0 && (
         <Notice title={t('notes')}>
-          <Lines lines={notes} />
+          <Notes findings={findings} />
         </Notice>
       )}
     </>
@@ -46,20 +49,22 @@ export function VotersProblem({ error, onRetry }: { error: unknown; onRetry: () 
   return (
     <Notice tone="danger" title={t('invalid')}>
       <p>{t('invalidBody')}</p>
-      {lines.slice(0, LISTED_MAX).map(({ line, message }) => (
-        <p key={`${line} ${message}`}>
-          {t('line', { line })} <span lang="en">{message}</span>
+      {lines.slice(0, LISTED_MAX).map((problem) => (
+        <p key={`${problem.line} ${problem.message}`}>
+          {t('line', { line: problem.line })} <ProblemText problem={problem} />
         </p>
       ))}
     </Notice>
   );
 }
 
-/** The gateway's own words. */
-function Lines({ lines }: { lines: string[] }): ReactNode {
-  return [...new Set(lines)].map((line) => (
-    <p key={line} lang="en">
-      {line}
+function Notes({ findings }: { findings: Finding[] }): ReactNode {
+  const state = useTranslations('admin.import.states');
+  const reasonFor = (code: string): string => state(state.has(code as 'total') ? (code as 'total') : 'other');
+  const distinct = new Map(findings.map((finding) => [finding.message, finding]));
+  return [...distinct.values()].map((finding) => (
+    <p key={finding.message}>
+      <FindingText finding={finding.code === 'line_left_out' ? { ...finding, other: reasonFor(finding.other) } : finding} />
     </p>
   ));
 }
