@@ -1,5 +1,5 @@
-/** Displays a problem: the translation of its code, or else the gateway's text. */
-import { useTranslations } from 'use-intl';
+/** Displays a problem: the page's text for its code, the gateway's translation, or else its English and whom to ask. */
+import { useLocale, useTranslations } from 'use-intl';
 import { confirmation } from '../api/client';
 import { problemFrom, type Problem } from 'voting-sdk/api/problem';
 import { currentPath, detour } from '../app/detour';
@@ -10,10 +10,11 @@ import { Notice } from './Notice';
 
 export function useProblemText(): (problem: Problem) => string {
   const t = useTranslations();
+  const locale = useLocale();
   return (problem) => {
     const key = ['problems.common', 'signIn.problems', 'people.problems'].map((table) => `${table}.${problem.code}` as MessageKey).find((one) => t.has(one));
     if (key) return t(key, { seconds: problem.retryAfter ?? 60 });
-    return problem.detail || problem.title || t('problems.common.not_understood');
+    return problem.translations?.[locale] ?? t(`problems.common.${problem.detail ? 'untranslated' : 'not_understood'}`, { detail: problem.detail });
   };
 }
 

@@ -5,8 +5,8 @@ import { api } from '../../api/client';
 import { responseBody } from '../../api/http';
 import { Button } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
-import { ProblemNotice } from '../../ui/problems';
 import { TimeText } from '../../ui/TimeText';
+import { AdminProblem } from './AdminProblem';
 
 /** Often enough that an administrator sees a corrected clock take effect. */
 const POLL_MS = 5_000;
@@ -46,7 +46,7 @@ export function ClockNotice(): ReactNode {
       <Button busy={confirming.isPending} onClick={() => confirming.mutate()}>
         {t('confirm')}
       </Button>
-      {confirming.error && <ProblemNotice error={confirming.error} urgent />}
+      {confirming.error && <AdminProblem error={confirming.error} />}
     </Notice>
   );
 }

@@ -5,8 +5,8 @@ import { Button } from '../../ui/Button';
 import { Dialog } from '../../ui/Dialog';
 import { Loaded } from '../../ui/Loaded';
 import { Notice } from '../../ui/Notice';
-import { ProblemNotice } from '../../ui/problems';
 import { toast } from '../../ui/toasts';
+import { AdminProblem } from '../admin/AdminProblem';
 import { CopyNotice } from '../admin/CopyNotice';
 import { PlaceForm } from './PlaceForm';
 import { RecoveryKey } from './RecoveryKey';
@@ -83,7 +83,7 @@ function EndButton({ onEnded }: { onEnded: (setup: CopySetup) => void }): ReactE
       <Button onClick={() => setIsAsking(true)}>{t('confirm')}</Button>
       <Dialog open={isAsking} title={t('title')} onDismiss={keep} actions={answers}>
         <p>{t('body')}</p>
-        {ending.error && <ProblemNotice error={ending.error} urgent />}
+        {ending.error && <AdminProblem error={ending.error} />}
       </Dialog>
     </>
   );

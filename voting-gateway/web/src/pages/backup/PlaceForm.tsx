@@ -5,7 +5,7 @@ import { problemFrom } from 'voting-sdk/api/problem';
 import { Button } from '../../ui/Button';
 import { Field } from '../../ui/Field';
 import { Notice } from '../../ui/Notice';
-import { ProblemNotice } from '../../ui/problems';
+import { AdminProblem } from '../admin/AdminProblem';
 import { CheckField, ChoiceField } from '../admin/fields';
 import { type CopyPlace, type CopySetup, saveCopy } from './service';
 
@@ -105,7 +105,7 @@ export function PlaceForm({ place, waits = true, onSaved }: PlaceFormProps): Rea
           {kind === 'folder' && <p>{t('folderAdvice')}</p>}
         </Notice>
       ) : (
-        problem && <ProblemNotice error={problem} urgent />
+        problem && <AdminProblem error={problem} />
       )}
       <div className="row form-foot">
         <Button type="submit" variant="primary" large busy={saving.isPending}>

@@ -1,7 +1,7 @@
 /** The partner's copy of the ledger: to verify in the browser, to download, and its technical details. */
 import { type UseQueryResult, useMutation } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
-import { useTranslations } from 'use-intl';
+import { useLocale, useTranslations } from 'use-intl';
 import { Problem, problemFrom } from 'voting-sdk/api/problem';
 import type { Election } from 'voting-sdk/api/types';
 import '../../styles/verify.css';
@@ -20,6 +20,7 @@ import { type GuardedElection, getBundle } from './service';
 
 export function Evidence({ guarded, rules }: { guarded: GuardedElection; rules: UseQueryResult<Election> }): ReactNode {
   const t = useTranslations('guarded.bundle');
+  const locale = useLocale();
   const { id, genesis, counts, standing, home_name: home } = guarded;
   const isRollChecked = !!guarded.roll_pinned_at && !standing.is_stopped && standing.waits_for !== 'roll';
   const rollCheckedBy = isRollChecked ? guarded.partner_name : undefined;
@@ -28,7 +29,7 @@ export function Evidence({ guarded, rules }: { guarded: GuardedElection; rules: 
     getBundle(id).catch((error: unknown) => {
       // The usual text for this code promises the result to those who have voted.
       throw problemFrom(error).code === 'results_hidden'
-        ? new Problem({ code: 'held_back', status: 403, detail: t('held') })
+        ? new Problem({ code: 'held_back', status: 403, translations: { [locale]: t('held') } })
         : error;
     });
   const download = useMutation({ mutationFn: bundle, onSuccess: (file) => saveFile(file, `election-${id}.bundle`) });

@@ -13,7 +13,7 @@ import { Dialog } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
 import { Loaded } from '../../ui/Loaded';
 import { Notice } from '../../ui/Notice';
-import { ProblemNotice } from '../../ui/problems';
+import { AdminProblem } from '../admin/AdminProblem';
 import { SelectField, TextArea } from '../admin/fields';
 import { reachQuery } from '../admin/service';
 import { LanguageField } from './LanguageField';
@@ -169,7 +169,7 @@ function Form({ election, kinds, usual, mails: { mailings } }: FormProps) {
           <p>{t('write.tested', { to: testing.data.to })}</p>
         </Notice>
       )}
-      {(looking.error ?? testing.error) && <ProblemNotice error={looking.error ?? testing.error} urgent />}
+      {(looking.error ?? testing.error) && <AdminProblem error={looking.error ?? testing.error} />}
       {looking.data && (
         <section className="card stack-tight" aria-labelledby="preview">
           <h3 id="preview" className="h3">
@@ -201,7 +201,7 @@ function Form({ election, kinds, usual, mails: { mailings } }: FormProps) {
             <p>{t('confirm.twice')}</p>
           </Notice>
         )}
-        {sending.error && <ProblemNotice error={sending.error} urgent />}
+        {sending.error && <AdminProblem error={sending.error} />}
       </Dialog>
     </div>
   );

@@ -2,7 +2,7 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useTranslations } from 'use-intl';
 import { Loaded } from '../../ui/Loaded';
-import { ProblemNotice } from '../../ui/problems';
+import { AdminProblem } from '../admin/AdminProblem';
 import { SelectField } from '../admin/fields';
 import { languageQuery, setLanguage } from './service';
 
@@ -31,7 +31,7 @@ export function LanguageField({ id, onChange }: { id: string; onChange: () => vo
             }))}
             onChange={(tag) => saving.mutate(tag)}
           />
-          {saving.error && <ProblemNotice error={saving.error} urgent />}
+          {saving.error && <AdminProblem error={saving.error} />}
         </>
       )}
     </Loaded>

@@ -8,7 +8,7 @@ import { useAccount } from '../../session';
 import { ButtonLink } from '../../ui/Button';
 import { Loaded } from '../../ui/Loaded';
 import { Notice } from '../../ui/Notice';
-import { ProblemNotice } from '../../ui/problems';
+import { AdminProblem } from '../admin/AdminProblem';
 import { ElectionFrame } from '../admin/frame/ElectionFrame';
 import { useNominations } from '../admin/nominations/summary';
 import { MailingList } from './MailingList';
@@ -107,7 +107,7 @@ function AutomaticMail({ id, settings }: { id: string; settings: MailSettings })
         {t('recorded')}
       </label>
       <p className="small muted">{t('hint')}</p>
-      {setting.error && <ProblemNotice error={setting.error} urgent />}
+      {setting.error && <AdminProblem error={setting.error} />}
     </section>
   );
 }

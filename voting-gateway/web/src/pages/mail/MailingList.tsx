@@ -8,9 +8,9 @@ import { formatNumber } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Loaded } from '../../ui/Loaded';
 import { Notice } from '../../ui/Notice';
-import { ProblemNotice } from '../../ui/problems';
 import { Table } from '../../ui/Table';
 import { TimeText } from '../../ui/TimeText';
+import { AdminProblem } from '../admin/AdminProblem';
 import { officePath } from '../admin/nominations/summary';
 import { resend, statusQuery, stop, unsentQuery, type MailedVoter, type Mailing } from './service';
 
@@ -102,7 +102,7 @@ function MailingCard({ id, mailing, isCall = false }: { id: string; mailing: Mai
         )}
       </div>
       {!isGoing && !isCall && <p className="small muted">{t('againHint')}</p>}
-      {(stopping.error ?? sending.error) && <ProblemNotice error={stopping.error ?? sending.error} urgent />}
+      {(stopping.error ?? sending.error) && <AdminProblem error={stopping.error ?? sending.error} />}
     </article>
   );
 }

@@ -3,8 +3,8 @@ import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useTranslations } from 'use-intl';
 import { Button } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
-import { ProblemNotice } from '../../ui/problems';
 import { TimeText } from '../../ui/TimeText';
+import { AdminProblem } from '../admin/AdminProblem';
 import { type MailPause, resume, statusQuery } from './service';
 
 export function StatusNotices() {
@@ -44,7 +44,7 @@ function PauseNotice({ pause: { trouble, reason, until } }: { pause: MailPause }
           {t('resume')}
         </Button>
       )}
-      {resuming.error && <ProblemNotice error={resuming.error} urgent />}
+      {resuming.error && <AdminProblem error={resuming.error} />}
     </Notice>
   );
 }

@@ -8,8 +8,8 @@ import { Dialog } from '../../ui/Dialog';
 import { LoadedPage } from '../../ui/Loaded';
 import { Notice } from '../../ui/Notice';
 import { Page } from '../../ui/Page';
-import { ProblemNotice } from '../../ui/problems';
 import { toast } from '../../ui/toasts';
+import { AdminProblem } from '../admin/AdminProblem';
 import { StatusNotices } from '../mail/StatusNotices';
 import { SetupForm } from './SetupForm';
 import { askForConsent, handInConsent, remove, type SetupState, sendTest, setupQuery } from './service';
@@ -58,7 +58,7 @@ export default function MailServer() {
                     <p>{refusal}</p>
                   </Notice>
                 )}
-                {failure && <ProblemNotice error={failure} urgent />}
+                {failure && <AdminProblem error={failure} />}
                 {testing.data && <TrialNotices trial={testing.data} />}
                 <div className="row">
                   {(source === 'configuration' || (source === 'stored' && !needsConsent)) && (
@@ -153,7 +153,7 @@ function RemoveButton({ onRemoved }: { onRemoved: (state: SetupState) => Promise
         }
       >
         <p>{t('body')}</p>
-        {removing.error && <ProblemNotice error={removing.error} urgent />}
+        {removing.error && <AdminProblem error={removing.error} />}
       </Dialog>
     </>
   );

@@ -6,7 +6,7 @@ import { Button } from '../../ui/Button';
 import { CopyButton } from '../../ui/CopyButton';
 import { Field } from '../../ui/Field';
 import { localZone } from '../../ui/format';
-import { ProblemNotice } from '../../ui/problems';
+import { AdminProblem } from '../admin/AdminProblem';
 import { SelectField, TextArea } from '../admin/fields';
 import { type Draft, draftOf, type Endpoint, fieldsOf, needsTenant, newDraft, OTHER, PORTS, requestOf } from './draft';
 import { type SetupState, save } from './service';
@@ -81,7 +81,7 @@ export function SetupForm({ state, onSaved }: { state: SetupState; onSaved: (sta
       {isOther && draft.readsBounces && <EndpointFields protocol="imap" {...part} />}
       <NumberField label={t('perDay')} hint={t('perDayHint')} name="perDay" {...part} />
       <MoreSettings languages={languages} {...part} />
-      {saving.error && <ProblemNotice error={saving.error} urgent />}
+      {saving.error && <AdminProblem error={saving.error} />}
       <div className="row form-foot">
         <Button type="submit" variant="primary" large busy={saving.isPending}>
           {t(draft.usesOAuth && (!settings || state.needs_consent) ? 'saveAndConnect' : 'save')}

@@ -1,7 +1,7 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { type ReactElement, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { problemFrom } from 'voting-sdk/api/problem';
+import { type Problem, problemFrom } from 'voting-sdk/api/problem';
 import type { Schemas } from 'voting-sdk/api/types';
 import { api } from '../../api/client';
 import { responseBody } from '../../api/http';
@@ -9,6 +9,7 @@ import type { MemberSummary } from '../../services/members';
 import { Button } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
 import { toast } from '../../ui/toasts';
+import { Translated } from '../admin/Differences';
 import { JobProgress } from '../admin/JobProgress';
 import { ListImport } from '../admin/list/ListImport';
 import { type Upload, uploadRequest } from '../admin/list/upload';
@@ -16,7 +17,7 @@ import { NO_LIST, type VoterList } from '../admin/voterList';
 import { Changes } from './Changes';
 
 /** `refusal` says why the chosen columns cannot make groups. */
-type Review = Schemas['MemberReview'] & { refusal?: string };
+type Review = Schemas['MemberReview'] & { refusal?: Problem };
 /** The headings of the group columns. Null keeps those of the current list. */
 type GroupBy = string[] | null;
 
@@ -37,9 +38,9 @@ async function review(upload: Upload, groupBy: GroupBy): Promise<Review> {
   try {
     return await preview(upload, groupBy);
   } catch (error) {
-    const { code, detail } = problemFrom(error);
-    if (code !== 'invalid_groups' && code !== 'unknown_group') throw error;
-    return { reading: (await preview(upload, [])).reading, refusal: detail };
+    const refusal = problemFrom(error);
+    if (refusal.code !== 'invalid_groups' && refusal.code !== 'unknown_group') throw error;
+    return { reading: (await preview(upload, [])).reading, refusal };
   }
 }
 
@@ -144,7 +145,9 @@ function GroupColumns({
       </div>
       {refusal !== undefined && (
         <Notice tone="danger" title={t('refused')} urgent>
-          <p lang="en">{refusal}</p>
+          <p>
+            <Translated message={refusal.detail} translations={refusal.translations} />
+          </p>
         </Notice>
       )}
     </fieldset>

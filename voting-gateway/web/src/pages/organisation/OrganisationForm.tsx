@@ -6,8 +6,8 @@ import { problemFrom } from 'voting-sdk/api/problem';
 import { Button } from '../../ui/Button';
 import { Field } from '../../ui/Field';
 import { Loaded } from '../../ui/Loaded';
-import { ProblemNotice } from '../../ui/problems';
 import { toast } from '../../ui/toasts';
+import { AdminProblem } from '../admin/AdminProblem';
 import { TextArea } from '../admin/fields';
 import { LogoInput } from './LogoInput';
 import { appearanceQuery, type Profile, saveProfile } from './service';
@@ -100,7 +100,7 @@ function Form({ stored, suggestedName = '', onSaved }: FormProps & { stored: Pro
         <Field {...input('privacy_url')} type="url" />
         <Field {...input('imprint_url')} type="url" />
       </div>
-      {saving.error && !invalid && <ProblemNotice error={saving.error} urgent />}
+      {saving.error && !invalid && <AdminProblem error={saving.error} />}
       <div className="row form-foot">
         <Button type="submit" variant="primary" large busy={saving.isPending}>
           {t('save')}

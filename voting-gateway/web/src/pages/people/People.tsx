@@ -12,8 +12,8 @@ import { Dialog } from '../../ui/Dialog';
 import { Field } from '../../ui/Field';
 import { Loaded } from '../../ui/Loaded';
 import { Page } from '../../ui/Page';
-import { ProblemNotice } from '../../ui/problems';
 import { toast } from '../../ui/toasts';
+import { AdminProblem } from '../admin/AdminProblem';
 import { PersonDialog } from './PersonDialog';
 import { PEOPLE_PAGE, peopleQuery, removePerson, resetFactors, type Person, type SetupLink } from './service';
 
@@ -127,7 +127,7 @@ function RemoveDialog({ person, onlyFactors, onDone, onLeave }: { person: Person
       }
     >
       <p>{t(`${prefix}removeBody`, { email: realAddress(email) ?? name })}</p>
-      {removing.error && <ProblemNotice error={removing.error} urgent />}
+      {removing.error && <AdminProblem error={removing.error} />}
     </Dialog>
   );
 }

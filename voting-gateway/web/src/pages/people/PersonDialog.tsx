@@ -6,7 +6,7 @@ import { realAddress } from '../../session/person';
 import { Button } from '../../ui/Button';
 import { Dialog } from '../../ui/Dialog';
 import { Field, FieldError } from '../../ui/Field';
-import { ProblemNotice } from '../../ui/problems';
+import { AdminProblem } from '../admin/AdminProblem';
 import { CheckOptions } from './CheckOptions';
 import { addPerson, changePerson, newLink, type Person, type SetupLink } from './service';
 
@@ -58,7 +58,7 @@ export function PersonDialog({ person, onDone, onRemove, onResetFactors, onLeave
           <CheckOptions options={offered.map((value) => ({ value, name: t(`roles.${value}.name`), note: t(`roles.${value}.hint`) }))} chosen={roles} onChange={setRoles} />
           {isTried && roles.length === 0 && <FieldError id="no-role" text={t('noRole')} />}
         </fieldset>
-        {(saving.error ?? linking.error) && <ProblemNotice error={saving.error ?? linking.error} urgent />}
+        {(saving.error ?? linking.error) && <AdminProblem error={saving.error ?? linking.error} />}
         <div className="dialog-actions">
           <Button type="submit" variant="primary" busy={saving.isPending}>
             {t(saving.isPending ? 'working' : person ? 'save' : 'invite')}

@@ -3,8 +3,8 @@ import type { ReactElement } from 'react';
 import { useTranslations } from 'use-intl';
 import { Loaded } from '../../ui/Loaded';
 import { Notice } from '../../ui/Notice';
-import { ProblemNotice } from '../../ui/problems';
 import { toast } from '../../ui/toasts';
+import { AdminProblem } from '../admin/AdminProblem';
 import { SetupForm } from '../mailServer/SetupForm';
 import { askForConsent, type SetupState, sendTest, setupQuery, type Trial } from '../mailServer/service';
 import { TrialNotices } from '../mailServer/TrialNotices';
@@ -38,7 +38,7 @@ export function MailStep({ onDone }: { onDone: () => void }): ReactElement {
           <div className="stack">
             <SetupForm state={state} onSaved={saved} />
             <p role="status">{testing.isPending && t('start.mail.testing')}</p>
-            {failure && <ProblemNotice error={failure} urgent />}
+            {failure && <AdminProblem error={failure} />}
             {testing.data && <TrialNotices trial={testing.data} />}
           </div>
         )

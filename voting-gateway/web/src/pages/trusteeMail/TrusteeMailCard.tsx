@@ -10,9 +10,10 @@ import { CopyButton } from '../../ui/CopyButton';
 import { Field } from '../../ui/Field';
 import { Loaded } from '../../ui/Loaded';
 import { Notice } from '../../ui/Notice';
-import { ProblemNotice } from '../../ui/problems';
 import { TimeText } from '../../ui/TimeText';
 import { toast } from '../../ui/toasts';
+import { AdminProblem } from '../admin/AdminProblem';
+import { Translated } from '../admin/Differences';
 import { SelectField } from '../admin/fields';
 import { languageQuery } from '../mail/service';
 import { type MailedTrustee, setTrusteeMail, type TrusteeContact, trusteeMailQuery } from './service';
@@ -128,10 +129,12 @@ function Addresses({ id, trustees, languages }: { id: string; trustees: MailedTr
 function SaveProblem({ error }: { error: unknown }) {
   const t = useTranslations('trusteeMail');
   const problem = problemFrom(error);
-  if (problem.code !== 'invalid_request') return <ProblemNotice error={problem} urgent />;
+  if (problem.code !== 'invalid_request') return <AdminProblem error={problem} />;
   return (
     <Notice tone="danger" title={t('notSaved')} urgent>
-      <p lang="en">{problem.detail}</p>
+      <p>
+        <Translated message={problem.detail} translations={problem.translations} />
+      </p>
     </Notice>
   );
 }

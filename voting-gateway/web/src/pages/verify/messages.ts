@@ -10,22 +10,24 @@ import type { Progress } from 'voting-sdk/audit/everything';
 /** The path under which a worker asks its page for the counter. It is no route of the API. */
 export const COUNTER_PATH = 'counter';
 
+type SentProblem = Pick<Problem, 'code' | 'status' | 'detail'> & Partial<Pick<Problem, 'translations'>>;
+
 /** A message from the worker to the page. */
 type FromWorker<Answer> =
   | { type: 'fetch'; number: number; path: string }
   | { type: 'progress'; progress: Progress }
   | { type: 'answer'; answer: Answer }
   | { type: 'fault'; check: Check; code: string; details: Fault['details']; ballots: string[] }
-  | { type: 'problem'; problem: { code: string; status: number; detail: string } };
+  | { type: 'problem'; problem: SentProblem };
 
 /** The page's reply to a fetch request. */
-export type FetchReply = { number: number; bytes: Uint8Array<ArrayBuffer> | null } | { number: number; problem: { code: string; status: number; detail: string } };
+export type FetchReply = { number: number; bytes: Uint8Array<ArrayBuffer> | null } | { number: number; problem: SentProblem };
 
 type PageFetch = (path: string) => Promise<Uint8Array<ArrayBuffer> | null>;
 
 const serializeProblem = (error: unknown) => {
-  const { code, status, detail } = problemFrom(error);
-  return { code, status, detail };
+  const { code, status, detail, translations } = problemFrom(error);
+  return { code, status, detail, translations };
 };
 
 /** Lets a worker fetch through its page. */

@@ -3,7 +3,7 @@ import { type UseMutationResult, useMutation, useQueryClient } from '@tanstack/r
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Notice } from '../../ui/Notice';
-import { ProblemNotice } from '../../ui/problems';
+import { AdminProblem } from '../admin/AdminProblem';
 import { type Attempt, type Delivery, sendAgain, sendTest } from './service';
 
 export function Outcome({ attempt: { delivered, status, error } }: { attempt: Attempt }): ReactNode {
@@ -25,7 +25,7 @@ export function useSending(id: string): Sending {
 
 export function SendResult({ sending: { data, error } }: { sending: Sending }): ReactNode {
   const t = useTranslations('webhooks.outcome');
-  if (error) return <ProblemNotice error={error} urgent />;
+  if (error) return <AdminProblem error={error} />;
   const attempt = data?.last_attempt;
   return (
     attempt && (

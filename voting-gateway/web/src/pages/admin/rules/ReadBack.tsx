@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { problemFrom } from 'voting-sdk/api/problem';
 import { Notice } from '../../../ui/Notice';
-import { ProblemNotice } from '../../../ui/problems';
+import { AdminProblem } from '../AdminProblem';
 import { Translated } from '../Differences';
 import { hasRules } from '../draft';
 import type { QuestionDraft } from '../model';
@@ -37,7 +37,7 @@ export function RulesProblem({ error, onRetry }: { error: unknown; onRetry?: () 
   return REFUSALS.includes(problem.status) && problem.detail ? (
     <Flaw reason={problem.detail} translations={problem.translations} />
   ) : (
-    <ProblemNotice error={problem} onRetry={onRetry} />
+    <AdminProblem error={problem} onRetry={onRetry} />
   );
 }
 
