@@ -22,7 +22,7 @@ pub(super) fn requested_file(index: usize, contest: &NewContest) -> Result<Rules
     let Some(document) = &contest.rules else { return Ok(RulesFile::default()) };
     RulesFile::from_json(&document.to_value()).map_err(|error| {
         let key = error.field().map(|key| format!(".{key}")).unwrap_or_default();
-        Problem::invalid_field(format!("contests[{index}].rules{key}"), error.reason())
+        Problem::invalid_field(format!("contests[{index}].rules{key}"), error.reason()).caused_by(Some(error.cause()))
     })
 }
 

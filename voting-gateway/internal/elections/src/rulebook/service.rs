@@ -46,11 +46,13 @@ impl Rulebook {
         let name = checked_name(name)?;
         let mut file = RulesFile::from_json(&document.to_value()).map_err(|error| unreadable("document", &error))?;
         (file.name, file.bylaws.candidates, file.bylaws.allows_vacancies) = (Some(name.to_owned()), Vec::new(), false);
-        file.bylaws.check_alone(file.seats).map_err(|flaw| Problem::about_field(Code::InvalidRules, "document", flaw))?;
+        file.bylaws
+            .check_alone(file.seats)
+            .map_err(|flaw| Problem::about_field(Code::InvalidRules, "document", &flaw).caused_by(flaw.cause()))?;
         let document = RulesDocument::of(&file);
         if to_json(&document)?.len() > MAX_DOCUMENT_BYTES {
             let reason = format!("saved rules can have at most {MAX_DOCUMENT_BYTES} bytes");
-            return Err(Problem::about_field(Code::InvalidRules, "document", reason));
+            return Err(Problem::about_field(Code::InvalidRules, "document", reason).translated("reason-rules-too-large", &[]));
         }
         self.change(name, Some(&document)).await?;
         Ok(described(name.to_owned(), document))
@@ -81,12 +83,13 @@ impl Rulebook {
 
 /// Returns the problem for a file of rules, or a table of labels, in this field of a request.
 pub fn unreadable(field: &str, error: &RulesFileError) -> Problem {
-    Problem::about_field(Code::InvalidRules, field, error).reworded(error.to_string())
+    Problem::about_field(Code::InvalidRules, field, error).reworded(error.to_string()).caused_by(Some(&error.cause_with_place()))
 }
 
 /// A name is a segment of a path, where dots alone would lead to another route.
 fn checked_name(name: &str) -> Result<&str, Problem> {
-    let (name, wrong) = (name.trim(), |reason: String| Problem::about_field(Code::InvalidRules, "name", reason));
+    let name = name.trim();
+    let wrong = |reason: String| Problem::about_field(Code::InvalidRules, "name", reason).translated("reason-rules-name", &[]);
     check_line(name, MAX_NAME_BYTES).map_err(|error| wrong(format!("it {error}")))?;
     if name.contains(char::is_alphanumeric) { Ok(name) } else { Err(wrong("it needs a letter or a digit".to_owned())) }
 }
@@ -100,4 +103,17 @@ fn described(name: String, document: RulesDocument) -> SavedRules {
         document,
     };
     saved.build()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_mistake_in_a_file_is_translated_with_its_place() {
+        let error = RulesFile::read(b"method = \"approval\"\nseat = 2\n").unwrap_err();
+        let problem = unreadable("text", &error);
+        assert_eq!(problem.detail(), "line 2, `seat`: there is no such key; did you mean `seats`?");
+        assert_eq!(problem.sentences()["de"], "Zeile 2, „seat“: Diesen Schlüssel gibt es nicht. Meinten Sie „seats“?");
+    }
 }
