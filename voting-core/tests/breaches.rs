@@ -160,7 +160,7 @@ fn only_a_candidate_can_be_withdrawn() {
 
 #[test]
 fn the_published_names_are_answers() {
-    let names: serde_json::Value = serde_json::from_slice(&std::fs::read(vector("answers.json")).unwrap()).unwrap();
+    let names: serde_json::Value = serde_json::from_slice(&std::fs::read(vector_path("answers.json")).unwrap()).unwrap();
     for name in ["words", "beginnings"].into_iter().flat_map(|list| names[list].as_array().unwrap()) {
         assert!(plurality(["Ada", name.as_str().unwrap()]).is_answer(1), "{name}");
     }

@@ -6,7 +6,8 @@ use parking_lot::Mutex;
 use tokio::sync::Notify;
 use voting_core::seams::{Envelope, TransportError};
 
-use super::INBOX_BYTES;
+/// The capacity of an inbox in bytes: a dozen of the largest messages.
+pub const INBOX_BYTES: usize = 64 * 1024 * 1024;
 
 /// `Ack` is what the transport needs to acknowledge a message once it is taken.
 #[derive(Debug)]

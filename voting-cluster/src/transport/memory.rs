@@ -23,8 +23,6 @@ use super::MAX_WAIT;
 
 /// The capacity of an inbox in messages. A node that is this far behind catches up from the ledger anyway.
 pub const INBOX_MESSAGES: usize = 4_096;
-/// The capacity of an inbox in bytes: a dozen of the largest messages.
-pub const INBOX_BYTES: usize = 64 * 1024 * 1024;
 
 /// An in-process network of [`MemoryTransport`] endpoints. Clones share the network.
 #[derive(Debug, Clone)]
@@ -219,6 +217,7 @@ impl Drop for MemoryTransport {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::transport::INBOX_BYTES;
 
     const PATIENCE: Duration = Duration::from_secs(5);
 

@@ -1,21 +1,11 @@
 //! Finds voters, keys and ballots where a meeting keeps them for its votes, or where a proxy stands between key and voter.
 
-use std::sync::Arc;
-
 use voting_core::crypto::PublicKey;
 use voting_core::entry::Proceeding;
 use voting_core::ids::{ElectionId, Pseudonym};
 use voting_core::state::{CountedBallot, ElectionState};
 
 use super::caches::vacant_key;
-use super::service::Ledgers;
-
-impl Ledgers {
-    /// Returns the election that has the roll and the keys of this one: a vote's meeting, or else the election itself.
-    pub fn meeting_of(&self, election: &Arc<ElectionState>) -> Arc<ElectionState> {
-        election.meeting_id().and_then(|id| self.chains.election(id)).unwrap_or_else(|| Arc::clone(election))
-    }
-}
 
 /// Returns the id under which an election's voters have their labels, pseudonyms and access codes. A vote uses its meeting's.
 pub fn roll_id(election: &ElectionState) -> ElectionId {
@@ -27,13 +17,13 @@ pub fn own_ballot(election: &ElectionState, voter: &Pseudonym) -> Option<Counted
     election.voter(voter)?.counted.filter(|ballot| election.proxy_number(ballot.sequence) == 0)
 }
 
-/// Returns a voter's or a representative's current key, unless it is a vacant one. `meeting` comes from [`Ledgers::meeting_of`].
+/// Returns a voter's or a representative's current key, unless it is a vacant one. `meeting` comes from [`meeting_of`](super::Ledgers::meeting_of).
 pub fn own_key(meeting: &ElectionState, voter: &Pseudonym) -> Option<PublicKey> {
     let key = meeting.voter(voter).map(|record| record.key).or_else(|| meeting.proceedings().representative(voter))?;
     (!meeting.terms().have_attendance() || key != vacant_key(meeting.id(), voter)).then_some(key)
 }
 
-/// Returns the voter or the representative who has, or had, this key. `meeting` comes from [`Ledgers::meeting_of`].
+/// Returns the voter or the representative who has, or had, this key. `meeting` comes from [`meeting_of`](super::Ledgers::meeting_of).
 pub fn signer_of(meeting: &ElectionState, key: &PublicKey) -> Option<Pseudonym> {
     meeting.voter_of_key(key).map(|(voter, _)| voter).or_else(|| {
         meeting.proceedings().iter().find_map(|minuted| match &minuted.proceeding {

@@ -132,6 +132,11 @@ impl Ledgers {
         self.chains.election(id).ok_or_else(|| Problem::no_election(id))
     }
 
+    /// Returns the election that has the roll and the keys of this one: a vote's meeting, or else the election itself.
+    pub fn meeting_of(&self, election: &Arc<ElectionState>) -> Arc<ElectionState> {
+        election.meeting_id().and_then(|id| self.chains.election(id)).unwrap_or_else(|| Arc::clone(election))
+    }
+
     /// Looks up an election. Whether a caller may see drafts is for `Access` to decide.
     pub fn election(&self, id: &str, sees_drafts: bool) -> Result<Arc<ElectionState>, Problem> {
         let known: ElectionId = id.parse().map_err(|_| unknown_election(id))?;

@@ -12,8 +12,8 @@ use voting_gateway_base::store::{delete_where, to_json};
 use voting_gateway_elections::partner::GUARD_TAG as TAG;
 
 use super::guest_mail::{GuestMail, ID_PREFIX, PURPOSE};
+use super::key_time::sortable_time;
 use super::notices::{NOTICE_PREFIX, queued_guest_mail};
-use super::queue::sortable_time;
 use super::sender::Sender;
 use super::service::Mail;
 use super::{Letter, outbox};

@@ -12,6 +12,7 @@ mod erase;
 mod guest_mail;
 pub mod guests;
 mod history;
+mod key_time;
 mod link_mail;
 mod meeting;
 mod news;

@@ -30,11 +30,12 @@ use voting_gateway_mail::template::{Kind, Language};
 
 use super::alerts::Alert;
 use super::guest_mail::{GuestMail, is_guest};
+use super::key_time::sortable_time;
 use super::link_mail::LinkMail;
 use super::nominations::{self, NominationMail};
 use super::person;
 use super::proxy_mail::{self, ProxyMail};
-use super::queue::{ALERT_TAG, GLOBAL_TAG, LINK_TAG, sortable_time, tag, truncate_reason};
+use super::queue::{ALERT_TAG, GLOBAL_TAG, LINK_TAG, tag, truncate_reason};
 use super::sender::{CLAIM_TIMEOUT, MAX_ATTEMPTS, Sender};
 use super::service::Mail;
 use super::strike_mail::{self, StrikeMail};

@@ -11,7 +11,7 @@ use voting_core::time::Timestamp;
 use voting_gateway_base::secrets::sha256_hex;
 use voting_gateway_base::store::{RecordKind, from_json, to_json};
 
-use super::queue::sortable_time;
+use super::key_time::sortable_time;
 use super::{Enclosures, Letter, PostError, Postman};
 
 /// Maximum number of stored mails.

@@ -30,6 +30,7 @@ use voting_gateway_base::store::{RecordKind, Stored, from_json, to_json, was_wri
 use voting_gateway_mail::template::{Kind, Language, Template};
 use voting_gateway_rolls::roll::Voter;
 
+use super::key_time::sortable_time;
 use super::service::Mail;
 
 /// Maximum number of mailings per election.
@@ -287,11 +288,6 @@ pub(super) fn retry_prefix(number: u32) -> String {
 
 pub(super) fn retry_key(election: ElectionId, number: u32, at: Timestamp, label: &str) -> Result<StoreKey, StoreError> {
     RecordKind::MailRetry.key(&[&election, &format!("{number:06}"), &sortable_time(at), &sha256_hex(label)])
-}
-
-/// Formats a time so that text order is time order.
-pub(super) fn sortable_time(at: Timestamp) -> String {
-    format!("{:015}", at.as_millis())
 }
 
 /// Returns a mailing and its version.

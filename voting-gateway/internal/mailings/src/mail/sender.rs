@@ -36,6 +36,7 @@ use voting_gateway_rolls::roll::Voter;
 
 use super::bounce::MailId;
 use super::dispatch::Unsent;
+use super::key_time::sortable_time;
 use super::queue::{
     self, ActiveMailing, Claim, Delivery, DeliveryStatus, InFlight, Mailing, MailingState, SkipReason, truncate_reason,
 };
@@ -524,7 +525,7 @@ impl Sender {
         // Doubts are settled by mails that have not been refused before.
         if round.mailing.counts.later > 0 && round.doubts.is_empty() {
             let (tag, prefix) = (queue::tag(round.id.0), queue::retry_prefix(round.id.1));
-            let due = queue::sortable_time(self.mail.clock.now());
+            let due = sortable_time(self.mail.clock.now());
             let first = store.list(&tag, KeyClass::Account, &prefix, None, 1).await?;
             if let Some((key, found)) = first.first()
                 && key.path().trim_start_matches(&prefix) <= due.as_str()
