@@ -63,7 +63,7 @@ complete! {
 
     /// Who holds a post after all its elections.
     #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object))]
+    #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
     pub struct PostHolders {
         /// Identifies the post in a request.
         pub key: String,
@@ -79,6 +79,7 @@ complete! {
         /// The ids of the elections that were set up for its vacancies, unless they were deleted or cancelled.
         pub elections: Vec<String>,
         /// The id of the one, or of its run-off, that has no published result yet. No other can be set up meanwhile.
+        #[serde(skip_serializing_if = "Option::is_none")]
         pub under_way: Option<String>,
         /// How many of the `holders` must have left, because their seats went to those elections.
         pub replaced: u16,

@@ -3060,9 +3060,10 @@ export interface paths {
         };
         /**
          * List the posts and their vacant seats
-         * @description For those who run the election or meeting. Lists who holds each post after all run-offs and casting votes, including posts
-         *     that needed no vote. It is empty until the result is published, or the meeting is over. Seats that go to lists, and posts that
-         *     await a further round, are left out. A run-off answers for its first round, and a vote for its meeting.
+         * @description For those who run the election or meeting. Lists who holds each post after all run-offs, casting votes and by-elections,
+         *     including posts that needed no vote. It is empty until the result is published, or the meeting is over. Seats that go to lists,
+         *     and posts that await a further round, are left out. A run-off answers for its first round, a vote for its meeting, and a
+         *     by-election for the post that it fills.
          */
         get: operations["listVacancies"];
         put?: never;
@@ -3071,8 +3072,8 @@ export interface paths {
          * @description For those who run the election or meeting. Creates the draft of an election for a post's vacant seats, and for those of the
          *     winners who have `resigned`. It has no candidates yet, is opened by hand, and has the same team, voters and level of secrecy.
          *     Those who stay count towards the limits, and the open seats keep their names. Only this response has all `differences`.
-         *     The seats of the post's other `elections` are left out, so `resigned` must name everybody who has resigned so far. If no seat
-         *     is left, the request is refused with `wrong_phase`.
+         *     `resigned` must name everybody who has left so far. While the post has another election `under_way`, the request is refused
+         *     with `wrong_phase`.
          */
         post: operations["fillVacancy"];
         delete?: never;
@@ -6204,7 +6205,7 @@ export interface components {
             detail: string;
             /** @description The part of the draft that is at fault, such as `contests[0].title`. Omitted if the error names none. */
             field?: string;
-            /** @description The explanation in other languages, such as `de`. Omitted if it has not been translated. */
+            /** @description The explanation in whole sentences, by language: `en`, and others such as `de` if it has been translated. */
             translations?: {
                 [key: string]: string;
             };
@@ -9463,6 +9464,8 @@ export interface components {
          * @description One line of an uploaded list that was refused.
          */
         LineError: {
+            /** @description As in `ListProblem`. Present if the line is one of a voter list. */
+            code?: string;
             /**
              * Format: uint64
              * @description Line in the file, from 1; for JSON the place in the list, from 1.
@@ -9470,6 +9473,10 @@ export interface components {
             line: number;
             /** @description A description of the error. */
             message: string;
+            /** @description As in `ListProblem`. Present if the line is one of a voter list. */
+            other?: string;
+            /** @description As in `ListProblem`. Present if the line is one of a voter list. */
+            value?: string;
         };
         /**
          * @description What can be done for a voter whose link somebody else has used.
@@ -12279,7 +12286,7 @@ export interface components {
             /** @description The post's `key`. */
             post: string;
             /**
-             * @description Those of its `holders` who have left so far. Their seats are filled too, unless they have gone to another election.
+             * @description Those of its `holders` who have left so far, including any who were `replaced`. All the others count as in office.
              * @default []
              */
             resigned: string[];
@@ -13894,6 +13901,8 @@ export interface components {
              * @description How many of them an invitation would be mailed to. It is 0 if the server cannot send mail.
              */
             by_mail: number;
+            /** @description The `notes` with their codes and values, so that a page can word them. For a code that begins with `line_`, `count` is the line. */
+            findings?: components["schemas"]["ListFinding"][];
             /** @description Whether they are so few that the result gives away their votes. */
             is_too_small: boolean;
             /** @description Whether trustees guard this server's elections. They must make a key first, so a quick vote is refused. */
@@ -13933,27 +13942,32 @@ export interface components {
         };
         /**
          * PostHolders
-         * @description Who holds a post after all its rounds.
+         * @description Who holds a post after all its elections.
          */
         PostHolders: {
             /** @description The ids of the elections that were set up for its vacancies, unless they were deleted or cancelled. */
             elections: string[];
-            /** @description The winners. The server does not record resignations. */
+            /**
+             * @description The winners of all its elections, the oldest first, because the server does not record resignations. A name that wins
+             *     again gets a number, as in `Ada (2)`.
+             */
             holders: string[];
             /** @description Identifies the post in a request. */
             key: string;
             /**
              * Format: uint16
-             * @description How many of the `holders` have resigned, and had their seats go to those elections.
+             * @description How many of the `holders` must have left, because their seats went to those elections.
              */
             replaced: number;
             /** @description The substitutes, in order, if the post's rules name any. */
             substitutes: string[];
             /** @description The post. */
             title: string;
+            /** @description The id of the one, or of its run-off, that has no published result yet. No other can be set up meanwhile. */
+            under_way?: string;
             /**
              * Format: uint16
-             * @description The seats that nobody has won, and that have not gone to one of the `elections`.
+             * @description The seats that its last election left open. It is 0 while another is `under_way`.
              */
             vacant: number;
         };
@@ -15073,6 +15087,10 @@ export interface components {
             field: string;
             /** @description The reason, in English. */
             reason: string;
+            /** @description The reason as a whole sentence, by language, such as `en`. */
+            translations?: {
+                [key: string]: string;
+            };
         };
         /**
          * RulesReading
