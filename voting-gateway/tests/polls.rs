@@ -88,11 +88,11 @@ async fn a_refusal_leaves_no_election() {
 
     let (_, preview) = gateway.post("/polls/preview", Some(&admin), json!(PollVoters::listed(b"Name\nAnn\nBen"))).await;
     assert_eq!((&preview["voters"], &preview["is_too_small"]), (&json!(2), &json!(true)));
-    assert_eq!(preview["notes"], json!(["line 1, `Name`, is taken for a heading"]));
+    assert_eq!(preview["notes"], json!(["Line 1, “Name”, is taken for a heading."]));
     assert_eq!((&preview["findings"][0]["code"], &preview["findings"][0]["value"]), (&json!("line_heading"), &json!("Name")));
     for list in ["Ann\nBen\nann", "Ann\nBen\nann <ann@example.org>"] {
         let (_, preview) = gateway.post("/polls/preview", Some(&admin), json!(PollVoters::listed(list.as_bytes()))).await;
-        assert_eq!(preview["notes"], json!(["`ann` is listed more than once, and each line gets a vote of its own"]));
+        assert_eq!(preview["notes"], json!(["“ann” is listed more than once, and each line gets a vote of its own."]));
     }
     gateway.stop().await;
 }
@@ -128,7 +128,7 @@ async fn the_preview_and_the_start_warn_of_the_weights_that_the_election_warns_o
         assert_eq!(preview["weights_may_reveal"], may_reveal, "{preview}");
         let (_, started) = gateway.post("/polls", Some(&admin), request).await;
         let notes = started["notes"].to_string();
-        assert!(notes.contains("the voters have weights"), "{started}");
+        assert!(notes.contains("The voters have weights"), "{started}");
         assert_eq!(notes.contains("may reveal how people vote"), may_reveal, "{started}");
         let (_, election) = gateway.get(&format!("/elections/{}", text(&started["election_id"])), Some(&admin)).await;
         assert_eq!(election["weights_may_reveal"].as_bool().unwrap_or_default(), may_reveal, "{election}");

@@ -37,3 +37,13 @@ reason-small-group = „{ $title }“ könnte ohne Ergebnis bleiben, denn die Su
 reason-audience = Diese Gruppe lässt sich so nicht verwenden. Sie braucht Mitglieder und einen eigenen Namen, und die Zahl der Gruppen und Ausnahmen ist begrenzt.
 reason-audiences-too-large = Die Gruppen nennen zu viele Werte und Personen. Verwenden Sie weniger Ausnahmen.
 reason-audiences-fixed = Die Gruppen dieser Versammlung stehen schon fest. Wählen Sie eine der vorhandenen.
+
+## Notes on a quick vote's list. Pages show the English too, so these are whole sentences.
+
+note-line-heading = Zeile { $count }, „{ $value }“, gilt als Überschrift.
+note-line-headings = Zeile { $count } gilt als Überschriftenzeile.
+note-line-left-out = Zeile { $count }, „{ $value }“, wird weggelassen ({ $other }).
+note-left-out-in-all = Insgesamt werden { $count } Zeilen weggelassen.
+note-listed-twice = „{ $value }“ steht mehrmals in der Liste, und jede Zeile erhält eine eigene Stimme.
+note-columns-ignored = Nicht gelesene Spalten: { $value }
+note-weighted = Die Wählenden haben Stimmgewichte, und ihre Stimmen zählen entsprechend.

@@ -24,3 +24,13 @@ refusal-quoted-label = `{ $label }`
 refusal-exception-unknown = the group `{ $name }` leaves out { $labels }, who is not on the roll
 refusal-exceptions-unknown = the group `{ $name }` leaves out { $labels }, who are not on the roll
 refusal-many-exceptions-unknown = the group `{ $name }` leaves out { $labels } and { $more } more, who are not on the roll
+
+## Notes on a quick vote's list. Pages show the English too, so these are whole sentences.
+
+note-line-heading = Line { $count }, “{ $value }”, is taken for a heading.
+note-line-headings = Line { $count } is taken for headings.
+note-line-left-out = Line { $count }, “{ $value }”, is left out ({ $other }).
+note-left-out-in-all = { $count } lines are left out in all.
+note-listed-twice = “{ $value }” is listed more than once, and each line gets a vote of its own.
+note-columns-ignored = Columns not read: { $value }
+note-weighted = The voters have weights, and their votes count accordingly.

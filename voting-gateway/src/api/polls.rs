@@ -20,7 +20,7 @@ use voting_gateway_base::audit::note_about;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_elections::elections::preconditions::check_voters;
 use voting_gateway_lists::columns::{ParsedList, PlainList, read_lines};
-use voting_gateway_mail::template::Kind;
+use voting_gateway_mail::template::{Kind, Language};
 use voting_gateway_mailings::mail::queue::Mailing;
 use voting_gateway_rolls::roll::{List, Unlisted, are_weights_telling};
 
@@ -170,7 +170,7 @@ impl PollsApi {
     async fn outlook(&self, electorate: &Electorate, answers: usize) -> Result<PollPreview, Problem> {
         let mut notes = electorate.notes.clone();
         if electorate.is_weighted() {
-            notes.push(note("weighted", "", 0, "the voters have weights, and their votes count accordingly".to_owned()));
+            notes.push(note("weighted", "", "", 0));
         }
         let mut preview = Fields::<PollPreview> {
             voters: electorate.size(),
@@ -232,7 +232,7 @@ impl PollsApi {
             Some(PlainList { people, heading, table }) => {
                 let mut notes = Vec::new();
                 if let Some((line, text)) = heading {
-                    notes.push(note("line_heading", &text, line, format!("line {line}, `{text}`, is taken for a heading")));
+                    notes.push(note("line_heading", &text, "", line));
                 }
                 notes.extend(repeated_names(&people.list));
                 (people, notes, Some(table))
@@ -390,12 +390,15 @@ fn election_of(poll: &NewPoll) -> Result<NewElection, Problem> {
     Ok(new)
 }
 
-fn note(code: &str, value: &str, count: u64, message: String) -> ListFinding {
+/// Pages word a note by its code, from the same message.
+fn note(code: &str, value: &str, other: &str, count: u64) -> ListFinding {
+    let id = format!("note-{}", code.replace('_', "-"));
+    let message = Language::ENGLISH.counted(&id, &[("count", count)], &[("value", value), ("other", other)]);
     ListFinding {
         code: code.to_owned(),
         is_warning: true,
         value: value.to_owned(),
-        other: String::new(),
+        other: other.to_owned(),
         count,
         message,
         remedy: None,
@@ -408,12 +411,7 @@ fn repeated_names(list: &List) -> Vec<ListFinding> {
     let mut notes = Vec::new();
     for name in list.voters.iter().filter_map(|voter| voter.name.as_deref()) {
         if !name.is_empty() && !seen.insert(name.to_lowercase()) && notes.len() < MAX_NOTED_ROWS {
-            notes.push(note(
-                "listed_twice",
-                name,
-                0,
-                format!("`{name}` is listed more than once, and each line gets a vote of its own"),
-            ));
+            notes.push(note("listed_twice", name, "", 0));
         }
     }
     notes
@@ -422,21 +420,19 @@ fn repeated_names(list: &List) -> Vec<ListFinding> {
 /// Says which rows of a table are not read as voters, and what may be wrong with the others.
 fn notes_on(table: &ParsedList) -> Vec<ListFinding> {
     let mut notes = Vec::new();
-    notes.extend(table.headings().map(|line| note("line_headings", "", line, format!("line {line} is taken for headings"))));
+    notes.extend(table.headings().map(|line| note("line_headings", "", "", line)));
     notes.extend(table.findings().filter(|finding| finding.is_warning));
     let Some(ignored) = table.ignored() else { return notes };
     let named = ignored.rows.len().min(MAX_NOTED_ROWS);
     for row in ignored.rows.iter().take(named) {
-        let message = format!("line {}, `{}`, is left out: {}", row.row, row.text, row.message);
-        notes.push(ListFinding { other: row.reason.clone(), ..note("line_left_out", &row.text, row.row, message) });
+        notes.push(ListFinding { other: row.reason.clone(), ..note("line_left_out", &row.text, &row.message, row.row) });
     }
     if ignored.row_count > named as u64 {
-        notes.push(note("left_out_in_all", "", ignored.row_count, format!("{} lines are left out in all", ignored.row_count)));
+        notes.push(note("left_out_in_all", "", "", ignored.row_count));
     }
     if ignored.column_count > 0 {
         let names: Vec<_> = ignored.columns.iter().map(|column| column.name.as_str()).collect();
-        let names = names.join(", ");
-        notes.push(note("columns_ignored", &names, ignored.column_count, format!("these columns are not read: {names}")));
+        notes.push(note("columns_ignored", &names.join(", "), "", ignored.column_count));
     }
     notes
 }

@@ -151,8 +151,9 @@ mod tests {
                 assert_eq!(Some(variables), expected.as_ref(), "the variables of {id} in locales/{tag}, and in English");
                 assert!(catalogue.format(id, Values::Template(&[])).is_some(), "{id} in locales/{tag} refers to something unknown");
             }
-            // Only organisers read the refusals, and their pages are complete only in English and German.
-            let is_needed = |id: &str| *tag == "de" || !["refusal-", "flaw-", "terms-"].iter().any(|kind| id.starts_with(kind));
+            // Only organisers read the refusals and notes, and their pages are complete only in English and German.
+            let is_needed =
+                |id: &str| *tag == "de" || !["refusal-", "flaw-", "terms-", "note-"].iter().any(|kind| id.starts_with(kind));
             let missing: Vec<_> = english.keys().filter(|id| is_needed(id) && !own.contains_key(*id)).collect();
             assert!(missing.is_empty() || !COMPLETE.contains(tag), "locales/{tag} lacks {missing:?}");
         }
