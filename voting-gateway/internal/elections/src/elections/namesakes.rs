@@ -70,27 +70,23 @@ pub(super) fn check_correction(election: &ElectionState, place: Wording, correct
     for (at, contest) in contests.iter().enumerate().filter(|(at, _)| *at != own && terms.bylaws(own.max(*at)).one_office) {
         for (index, other) in (0..).zip(candidates(contest, terms.bylaws(at))) {
             let shown = election.wording(&other.place(at as u16, index)).unwrap_or(other.name);
-            if let Some(counted) = belied(&renamed, corrected, &other, shown) {
-                let detail = format!(
-                    "a correction cannot change the count, which would still take `{corrected}` here and `{shown}` in `{}` for \
-                     {counted}: withdraw them from one of the offices, or replace the election",
-                    contest.title
-                );
-                return Err(Problem::new(Code::InvalidRules, detail));
+            if let Some(refusal) = belied(&renamed, corrected, &other, shown) {
+                let values = [("corrected", corrected), ("shown", shown), ("title", contest.title.as_str())];
+                return Err(Problem::worded(Code::InvalidRules, refusal, &values));
             }
         }
     }
     Ok(())
 }
 
-/// Says what the count takes two candidates for, if their names would say otherwise once they read `corrected` and `shown`.
+/// Returns the id of a refusal if two names, once they read `corrected` and `shown`, would belie what the count takes them for.
 fn belied(renamed: &Candidate<'_>, corrected: &str, other: &Candidate<'_>, shown: &str) -> Option<&'static str> {
     if renamed.person() == other.person() {
         let is_by_name = renamed.label.is_none() && other.label.is_none();
         // The same slip in two questions is mended in one after the other.
-        (is_by_name && !are_alike(&letters(corrected), &letters(shown))).then_some("one person")
+        (is_by_name && !are_alike(&letters(corrected), &letters(shown))).then_some("refusal-correct-parts-person")
     } else {
-        (!renamed.is_told_from(other) && letters(corrected) == letters(shown)).then_some("two people, who could win both offices")
+        (!renamed.is_told_from(other) && letters(corrected) == letters(shown)).then_some("refusal-correct-joins-people")
     }
 }
 
