@@ -8,7 +8,7 @@ use voting_gateway::{Config, Limits, Proxies};
 
 use crate::auth::sha256_hex;
 use crate::support::site::{Site, access, text};
-use crate::support::{Gateway, roomy};
+use crate::support::{Gateway, answer_to, roomy};
 
 const FIREFOX: &str = "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0";
 const LAPTOP: &str = "the secret of a laptop";
@@ -20,8 +20,7 @@ const HOME: &str = "203.0.113.9";
 async fn attempt(gateway: &Gateway, device: &str, address: &str, password: &str) -> (u16, Value) {
     let request = gateway.http.post(gateway.url("/auth/login")).json(&json!({"email": "alice@example.com", "password": password}));
     let request = request.header("user-agent", FIREFOX).header("x-device", device).header("x-forwarded-for", address);
-    let response = request.send().await.unwrap();
-    (response.status().as_u16(), response.json().await.unwrap())
+    answer_to(request).await
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -117,7 +116,7 @@ async fn a_stranger_is_slowed_down_and_locks_nobody_out() {
 
     let enter = async |code: &Value| {
         let request = gateway.http.post(gateway.url("/auth/link")).header("x-forwarded-for", HALL);
-        request.json(&json!({"code": code})).send().await.unwrap().status().as_u16()
+        answer_to(request.json(&json!({"code": code}))).await.0
     };
     let guess = json!("00000-00000-00000-00000");
     assert_eq!([enter(&guess).await, enter(&guess).await, enter(&code).await], [401, 429, 200]);

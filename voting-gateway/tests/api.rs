@@ -14,7 +14,7 @@ use voting_core::verify::{Options, verify};
 
 use crate::support;
 use crate::support::intercepted::never_settle;
-use crate::support::{Gateway, expect_status, key_of, marks, roomy};
+use crate::support::{Gateway, answer_to, expect_problem, expect_status, key_of, marks, roomy};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_election_from_draft_to_verified_bundle() {
@@ -42,33 +42,22 @@ async fn an_election_from_draft_to_verified_bundle() {
     let replace = |title: &str, seen: &str| {
         let mut body = support::new_election();
         body["title"] = json!(title);
-        gateway.http.put(gateway.url(&path)).bearer_auth(&admin).header("if-match", seen).json(&body).send()
+        answer_to(gateway.http.put(gateway.url(&path)).bearer_auth(&admin).header("if-match", seen).json(&body))
     };
-    let first = replace("Board, third try", &seen).await.unwrap();
-    assert_eq!(first.status(), 200);
-    let newer: Value = first.json().await.unwrap();
-    let second = replace("Board, mine", &seen).await.unwrap();
-    assert_eq!(second.status(), 412);
-    let told: Value = second.json().await.unwrap();
-    assert_eq!(told["code"], "changed_meanwhile", "{told}");
+    let newer = expect_status(200, replace("Board, third try", &seen).await);
+    let told = expect_problem(412, "changed_meanwhile", replace("Board, mine", &seen).await);
     assert!(told["detail"].as_str().unwrap().contains(newer["context"].as_str().unwrap()), "{told}");
     assert_eq!(gateway.get(&path, Some(&admin)).await.1["title"], "Board, third try", "nothing is lost");
     for wrong in ["abc", "\"abc\"", "*", "W/\"1\""] {
-        let answer = replace("x", wrong).await.unwrap();
-        assert_eq!(
-            (answer.status(), answer.json::<Value>().await.unwrap()["code"].clone()),
-            (400.try_into().unwrap(), json!("invalid_request")),
-            "{wrong}"
-        );
+        let (status, problem) = replace("x", wrong).await;
+        assert_eq!((status, &problem["code"]), (400, &json!("invalid_request")), "{wrong}");
     }
 
     // Import the roll as CSV and as JSON. Importing the same voters again is harmless.
     let csv = "email,name,weight\nalice@example.com,Alice,1\nbob@example.com,Bob,2\n";
     for (added, already) in [(2, 0), (0, 2)] {
-        let request = gateway.http.post(gateway.url(&format!("{path}/voters"))).bearer_auth(&admin);
-        let answer = request.header("content-type", "text/csv").body(csv).send().await.unwrap();
-        assert_eq!(answer.status(), 200);
-        assert_eq!(answer.json::<Value>().await.unwrap(), json!({"added": added, "already": already, "total": 2}));
+        let answer = gateway.post_csv(&format!("{path}/voters"), &admin, csv).await;
+        assert_eq!(answer, (200, json!({"added": added, "already": already, "total": 2})));
     }
     let credentials = json!({"credentials": [{"label": "ballot-1", "key": key_of(50).public().to_string(), "weight": 5}]});
     let (status, answer) = gateway.post(&format!("{path}/credentials"), Some(&admin), credentials.clone()).await;
@@ -80,11 +69,7 @@ async fn an_election_from_draft_to_verified_bundle() {
 
     // A draft that someone else has changed is not published either.
     let publish = gateway.http.post(gateway.url(&format!("{path}/publish"))).bearer_auth(&admin).header("if-match", &seen);
-    let stale = publish.send().await.unwrap();
-    assert_eq!(
-        (stale.status(), stale.json::<Value>().await.unwrap()["code"].clone()),
-        (412.try_into().unwrap(), json!("changed_meanwhile"))
-    );
+    expect_problem(412, "changed_meanwhile", answer_to(publish).await);
     assert_eq!(gateway.get(&path, Some(&admin)).await.1["phase"], "draft");
 
     let (status, election) = gateway.post(&format!("{path}/publish"), Some(&admin), json!({})).await;
@@ -130,8 +115,7 @@ async fn an_election_from_draft_to_verified_bundle() {
     assert_eq!(recorded["recorded_at"], proved.timestamp.to_string());
 
     assert_eq!(gateway.cast(&id, &ballot).await, (200, recorded.clone()));
-    let (status, refused) = gateway.vote(&id, &key, 1, marks(&[0])).await;
-    assert_eq!((status, &refused["code"]), (409, &json!("already_voted")));
+    let refused = expect_problem(409, "already_voted", gateway.vote(&id, &key, 1, marks(&[0])).await);
     assert_eq!([&refused["recorded_at"], &refused["ballot_hash"]], [&recorded["recorded_at"], &recorded["ballot_hash"]]);
     let hash = recorded["ballot_hash"].as_str().unwrap();
     let (_, status) = gateway.get(&format!("/ballots/{hash}"), None).await;
@@ -160,8 +144,7 @@ async fn an_election_from_draft_to_verified_bundle() {
 
     // Closing without a body uses the defaults, with or without a content type.
     let close = gateway.http.post(gateway.url(&format!("{path}/close"))).bearer_auth(&admin);
-    let closed = close.header("content-type", "application/json").send().await.unwrap();
-    assert_eq!((closed.status().as_u16(), closed.json::<Value>().await.unwrap()["phase"].as_str()), (200, Some("published")));
+    assert_eq!(expect_status(200, answer_to(close.header("content-type", "application/json")).await)["phase"], "published");
     let late = gateway.ballot(&id, &key_of(50), 2, marks(&[0])).await;
     assert_eq!(gateway.cast(&id, &late).await.1["code"], "wrong_phase");
     let (_, result) = gateway.get(&format!("{path}/results"), None).await;
@@ -214,16 +197,15 @@ async fn an_election_from_draft_to_verified_bundle() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_last_ballot_counts_where_the_election_says_so() {
-    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
-    let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
+    let (gateway, admin) = Gateway::four_with_admin().await;
+    let alice = gateway.login("alice").await;
     let id = gateway.open(&admin, |new| new["revote"] = json!("last-counts")).await;
     let key = key_of(1);
     gateway.certify(&id, &alice, &key).await;
     for (sequence, place) in [(1, 0), (2, 1), (5, 2)] {
         expect_status(201, gateway.vote(&id, &key, sequence, marks(&[place])).await);
     }
-    let (status, answer) = gateway.vote(&id, &key, 4, marks(&[0])).await;
-    assert_eq!((status, &answer["code"]), (409, &json!("stale_sequence")));
+    expect_problem(409, "stale_sequence", gateway.vote(&id, &key, 4, marks(&[0])).await);
     let (_, election) = gateway.get(&format!("/elections/{id}"), Some(&alice)).await;
     assert_eq!(
         json!([election["my_sequence"], election["voted"], election["ballots"], election["reason"]]),
@@ -239,8 +221,7 @@ async fn the_last_ballot_counts_where_the_election_says_so() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn several_may_open_or_close_an_election_at_the_same_moment() {
-    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::four_with_admin().await;
     for _ in 0..5 {
         let id = gateway.announce(&admin, |_| {}).await;
         let path = format!("/elections/{id}/open");
@@ -263,8 +244,7 @@ async fn several_may_open_or_close_an_election_at_the_same_moment() {
         assert_eq!((status, &again["code"]), (409, &json!("wrong_phase")), "what is published is not closed again: {again}");
     }
     let draft = gateway.draft(&admin, |_| {}).await;
-    let (status, early) = gateway.post(&format!("/elections/{draft}/close"), Some(&admin), json!({})).await;
-    assert_eq!((status, &early["code"]), (409, &json!("wrong_phase")), "{early}");
+    expect_problem(409, "wrong_phase", gateway.step(&draft, "close", &admin).await);
     gateway.stop().await;
 }
 
@@ -274,8 +254,7 @@ async fn what_was_refused_a_moment_ago_is_refused_again_at_once() {
     let admin = gateway.login("admin").await;
     let id = gateway.open(&admin, |_| {}).await;
     for _ in 0..2 {
-        let (status, refused) = gateway.post(&format!("/elections/{id}/open"), Some(&admin), json!({})).await;
-        assert_eq!((status, &refused["code"]), (409, &json!("wrong_phase")), "{refused}");
+        expect_problem(409, "wrong_phase", gateway.step(&id, "open", &admin).await);
     }
     gateway.stop().await;
 }
@@ -325,8 +304,8 @@ async fn approvals_blanks_and_several_contests_are_counted() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn fixed_times_are_kept_without_anyone() {
-    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
-    let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
+    let (gateway, admin) = Gateway::four_with_admin().await;
+    let alice = gateway.login("alice").await;
     let now = gateway.network.clock().now();
     let after = |seconds| now.saturating_add(std::time::Duration::from_secs(seconds)).to_string();
     let id = gateway
@@ -361,8 +340,8 @@ async fn fixed_times_are_kept_without_anyone() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn only_administrators_run_elections() {
-    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
-    let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
+    let (gateway, admin) = Gateway::four_with_admin().await;
+    let alice = gateway.login("alice").await;
     let id = gateway.draft(&admin, |_| {}).await;
     let routes = [
         (Method::POST, "/elections".to_owned(), support::new_election()),
@@ -388,12 +367,9 @@ async fn only_administrators_run_elections() {
         assert_eq!(gateway.get(&path, None).await.0, 401, "{path}");
     }
     assert_eq!(gateway.election(&id).digest(), before);
-    let (status, election) =
-        gateway.post(&format!("/elections/{id}/cancel"), Some(&admin), json!({"reason": "Nobody stood for office"})).await;
-    assert_eq!(
-        (status, &election["phase"], &election["cancel_reason"]),
-        (200, &json!("cancelled"), &json!("Nobody stood for office"))
-    );
+    let reason = json!({"reason": "Nobody stood for office"});
+    let election = expect_status(200, gateway.post(&format!("/elections/{id}/cancel"), Some(&admin), reason).await);
+    assert_eq!((&election["phase"], &election["cancel_reason"]), (&json!("cancelled"), &json!("Nobody stood for office")));
     gateway.stop().await;
 }
 
@@ -474,8 +450,7 @@ async fn pages_health_and_metrics() {
 /// As texts, these times have the opposite order.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn elections_are_listed_by_the_time_of_their_start() {
-    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::four_with_admin().await;
     let starts = ["2026-01-01T00:00:00Z", "2026-01-01T00:00:00.1Z", "2026-01-01T00:00:00.15Z"];
     for start in starts {
         gateway.draft(&admin, |new| new["start_date"] = json!(start)).await;

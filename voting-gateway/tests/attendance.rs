@@ -149,11 +149,6 @@ impl Hall {
         self.gateway.vote(vote, &member.key, proxy_sequence(proxy, 1), marks(&[option])).await
     }
 
-    /// Returns the weight that each option has.
-    fn tally(&self, vote: &str) -> Vec<u64> {
-        self.gateway.election(vote).tally().unwrap().0[0].options.clone()
-    }
-
     fn acts(&self) -> usize {
         self.gateway.election(&self.id).acts().len()
     }
@@ -261,7 +256,7 @@ async fn a_holder_votes_for_each_member_until_one_turns_up() {
     for proxy in 0..3 {
         ok(hall.cast(&vote, &ann, proxy, 0).await);
     }
-    assert_eq!(hall.tally(&vote), [6, 0, 0]);
+    assert_eq!(hall.gateway.tally(&vote), [6, 0, 0]);
 
     let standing = json!({
         "status": "can-vote", "contests": [true], "voted": "proxy", "online": false, "represented": true, "proxies_left": 0,
@@ -270,7 +265,7 @@ async fn a_holder_votes_for_each_member_until_one_turns_up() {
     let own = json!({"proxy": 0, "contests": [true], "last_sequence": 0, "voted": true, "in_person": false, "standing": standing});
     assert_eq!(hall.me(&ben).await["votes"][0]["ballots"], json!([own]));
     ok(hall.cast(&vote, &ben, 0, 1).await);
-    assert_eq!((hall.tally(&vote), hall.gateway.counts(&vote).0), (vec![4, 2, 0], 3));
+    assert_eq!((hall.gateway.tally(&vote), hall.gateway.counts(&vote).0), (vec![4, 2, 0], 3));
     let for_ben = &hall.me(&ann).await["votes"][0]["ballots"][1];
     assert_eq!((&for_ben["for"], &for_ben["in_person"]), (&json!("Ben Cole"), &json!(true)));
 
@@ -328,7 +323,7 @@ async fn proxies_work_in_an_ordinary_election() {
     assert_eq!(code(hall.cast(&hall.id, &ann, 1, 2).await), "voted_in_person");
     ok(hall.step(&hall.member(2).await, AttendanceChange::Revoke).await);
     assert_eq!(code(hall.cast(&hall.id, &ann, 2, 0).await), "not_the_holder");
-    assert_eq!((hall.tally(&hall.id), hall.gateway.counts(&hall.id).0), (vec![0, 2, 0], 1));
+    assert_eq!((hall.gateway.tally(&hall.id), hall.gateway.counts(&hall.id).0), (vec![0, 2, 0], 1));
     hall.gateway.stop().await;
 }
 
@@ -418,7 +413,7 @@ async fn a_run_off_keeps_the_rule_on_proxies_and_the_proxies() {
     let holds = hall.me(&ann).await["holds"].clone();
     assert_eq!((holds.as_array().unwrap().len(), &holds[0]["name"]), (1, &json!("Zoë Dahl")));
     ok(hall.cast(&hall.id, &ann, holds[0]["number"].as_u64().unwrap() as u32, 0).await);
-    assert_eq!(hall.tally(&hall.id), [3, 0]);
+    assert_eq!(hall.gateway.tally(&hall.id), [3, 0]);
     hall.gateway.stop().await;
 }
 
@@ -450,7 +445,7 @@ async fn without_proxies_a_high_sequence_is_the_voters_own() {
     assert_eq!(code(hall.read("/me", &ann.token).await), "no_proxies");
     ok(hall.cast(&hall.id, &ann, 1, 0).await);
     assert_eq!(ok(hall.read("", &ann.token).await)["my_sequence"], proxy_sequence(1, 1));
-    assert_eq!(hall.tally(&hall.id), [1, 0, 0]);
+    assert_eq!(hall.gateway.tally(&hall.id), [1, 0, 0]);
     hall.gateway.stop().await;
 }
 

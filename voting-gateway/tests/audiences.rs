@@ -58,8 +58,7 @@ impl Club {
     }
 
     pub(crate) async fn voter(&self, election: &Election, number: u64) -> Voter {
-        let links = election.invitations().await.unwrap();
-        self.gateway.client().with_link(links.iter().find(|link| link.label == number.to_string()).unwrap()).await.unwrap()
+        self.gateway.voter(election, &number.to_string()).await
     }
 
     /// Returns the indexes of the questions that a member is shown.
@@ -138,8 +137,7 @@ async fn voters_answer_only_their_questions_and_each_has_its_own_turnout() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_voter_without_any_question_gets_no_receipt() {
     let club = Club::start().await;
-    let youth_seat = Question::choose_one("Youth seat", ["Ada", "Bob"]).audience(Audience::group("Section", "Youth"));
-    let election = club.filled(Draft::new("Youth").question(youth_seat)).await;
+    let election = club.filled(Draft::new("Youth").question(seat("Youth seat").audience(youth()))).await;
     election.open().await.unwrap();
     for choices in [vec![], vec![Choice::one("Ada")]] {
         let refusal = club.voter(&election, 12).await.cast(choices).await.unwrap_err();

@@ -9,7 +9,7 @@ use voting_core::crypto::PublicKey;
 use voting_gateway::Role;
 use voting_gateway::audit::{Chain, Record, Trail};
 
-use crate::support::{Gateway, key_of, marks, roomy};
+use crate::support::{Gateway, expect_problem, key_of, marks, roomy};
 
 /// Starts a gateway that writes its audit log to `path`.
 async fn audited(path: &Path) -> Gateway {
@@ -52,8 +52,7 @@ async fn officers_acts_and_refusals_are_recorded_and_voters_acts_are_not() {
 
     let (status, page) = gateway.get("/audit?after=1&limit=2", Some(&admin)).await;
     assert_eq!((status, page["lines"].as_array().unwrap().len()), (200, 2), "{page}");
-    let (status, refused) = gateway.get("/audit", Some(&alice)).await;
-    assert_eq!((status, &refused["code"]), (403, &json!("role_required")));
+    expect_problem(403, "role_required", gateway.get("/audit", Some(&alice)).await);
     let account = |session: serde_json::Value| session["id"].as_str().unwrap().to_owned();
     let (_, me) = gateway.get("/auth/me", Some(&admin)).await;
     let (admin_id, alice_id) = (account(me), account(gateway.get("/auth/me", Some(&alice)).await.1));

@@ -8,7 +8,6 @@ use std::time::Duration;
 use reqwest::Method;
 use voting_core::codec::Canonical as _;
 use voting_core::seams::{Condition, KeyClass, ManualClock, StoreKey};
-use voting_core::time::Timestamp;
 use voting_gateway::GatewayState;
 use voting_gateway::audit::{LogCopy, LogCopyError, Trail};
 use voting_gateway::backup::schedule::{Plan, Schedule};
@@ -19,15 +18,8 @@ use crate::support::{Gateway, roomy};
 
 /// Metrics are global, so tests that read them run one at a time.
 static IN_TURN: tokio::sync::Mutex<()> = tokio::sync::Mutex::const_new(());
+const START: &str = "2026-05-01T08:00:00Z";
 const HOUR: Duration = Duration::from_secs(3_600);
-
-/// Starts a gateway with a manual clock. The authorities use a separate clock.
-async fn gateway() -> (Gateway, Arc<ManualClock>) {
-    let clock = Arc::new(ManualClock::new("2026-05-01T08:00:00Z".parse::<Timestamp>().unwrap()));
-    let shared = Arc::clone(&clock);
-    let gateway = Gateway::with(roomy(), move |backend| backend.clock = shared).await;
-    (gateway, clock)
-}
 
 fn plan(folder: &Path, keep: usize) -> Plan {
     Plan { folder: folder.to_owned(), every: 6 * HOUR, keep }
@@ -48,7 +40,7 @@ async fn metric(gateway: &Gateway, name: &str) -> Option<f64> {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn backups_are_made_on_time_and_the_oldest_of_ours_make_room() {
     let _turn = IN_TURN.lock().await;
-    let (gateway, clock) = gateway().await;
+    let (gateway, clock) = Gateway::at_time(START).await;
     let outer = tempfile::tempdir().unwrap();
     let folder = outer.path().join("made").join("by itself");
     let mut schedule = Schedule::new(plan(&folder, 2));
@@ -92,7 +84,7 @@ async fn backups_are_made_on_time_and_the_oldest_of_ours_make_room() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_failure_is_told_and_tried_again_and_the_gateway_serves_on() {
     let _turn = IN_TURN.lock().await;
-    let (gateway, clock) = gateway().await;
+    let (gateway, clock) = Gateway::at_time(START).await;
     let outer = tempfile::tempdir().unwrap();
     let folder = outer.path().join("backups");
     std::fs::write(&folder, "in the way").unwrap();
@@ -120,7 +112,7 @@ async fn a_failure_is_told_and_tried_again_and_the_gateway_serves_on() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_damaged_backup_is_not_one_of_those_to_keep() {
     let _turn = IN_TURN.lock().await;
-    let (gateway, clock) = gateway().await;
+    let (gateway, clock) = Gateway::at_time(START).await;
     let folder = tempfile::tempdir().unwrap();
     let mut schedule = Schedule::new(plan(folder.path(), 2));
     let mut back_up = async || {
@@ -143,7 +135,7 @@ async fn a_damaged_backup_is_not_one_of_those_to_keep() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn dates_to_come_do_no_harm() {
     let _turn = IN_TURN.lock().await;
-    let (gateway, clock) = gateway().await;
+    let (gateway, clock) = Gateway::at_time(START).await;
     let folder = tempfile::tempdir().unwrap();
     let mut schedule = Schedule::new(plan(folder.path(), 1));
     schedule.run_if_due(&gateway.state).await.expect("it is due").unwrap();

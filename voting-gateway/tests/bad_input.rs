@@ -18,16 +18,15 @@ use voting_core::seams::NodeName;
 use voting_gateway::{Config, Limits};
 
 use crate::support;
-use crate::support::{Gateway, PATIENCE, expect_status, key_of, marks, problem_of, read_all, roomy};
+use crate::support::mailing::{eventually, until};
+use crate::support::{Gateway, PATIENCE, answer_to, expect_problem, expect_status, key_of, marks, read_all, roomy};
 
 async fn post_text(gateway: &Gateway, path: &str, token: Option<&str>, kind: &str, body: impl Into<reqwest::Body>) -> (u16, Value) {
     let mut request = gateway.http.post(gateway.url(path)).header("content-type", kind).body(body);
     if let Some(token) = token {
         request = request.bearer_auth(token);
     }
-    let answer = request.send().await.unwrap();
-    let status = answer.status().as_u16();
-    if status < 400 { (status, answer.json().await.unwrap_or_default()) } else { (status, problem_of(answer).await) }
+    answer_to(request).await
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -97,14 +96,13 @@ async fn lists_and_names_that_mislead_are_refused_whole() {
     let path = format!("/elections/{id}/voters");
     let csv = "email,name\ndora@example.com,Dora\nnobody,X\neve@example.com,=1+1\nfay@example.com,F\u{202e}ay\n\
                DORA@example.com,\ngus@example.com,G\u{200b}us\nhal@example.com,e\u{301}\n";
-    let (status, problem) = post_text(&gateway, &path, Some(&admin), "text/csv", csv).await;
-    assert_eq!((status, problem["code"].as_str()), (422, Some("invalid_voters")));
+    let problem = expect_problem(422, "invalid_voters", gateway.post_csv(&path, &admin, csv).await);
     let lines: Vec<_> = problem["errors"].as_array().unwrap().iter().map(|error| error["line"].as_u64().unwrap()).collect();
     assert_eq!(lines, [3, 5, 6], "what is only written in another way is taken as it is meant");
     for (csv, code) in
         [(&b"email\na\0b@example.com\n"[..], "invalid_text"), (b"", "invalid_voters"), (b"name\nX\n", "invalid_voters")]
     {
-        let (_, problem) = post_text(&gateway, &path, Some(&admin), "text/csv", csv).await;
+        let (_, problem) = gateway.post_csv(&path, &admin, csv).await;
         assert_eq!(problem["code"], code, "{problem}");
     }
     let weak = "01".to_owned() + &"00".repeat(31);
@@ -305,16 +303,12 @@ async fn a_ballot_that_waits_for_a_quorum_is_pending_and_then_final() {
     assert_eq!(gateway.counts(&id).0, 0, "no success before finality");
 
     gateway.network.network().heal_all();
-    let settled = async {
-        loop {
-            let (status, answer) = gateway.cast(&id, &ballot).await; // as clients do: the same bytes again
-            assert!(matches!(status, 200..=202), "{answer}");
-            if status != 202 {
-                return answer;
-            }
-        }
+    let settled = async || {
+        let (status, answer) = gateway.cast(&id, &ballot).await; // as clients do: the same bytes again
+        assert!(matches!(status, 200..=202), "{answer}");
+        (status != 202).then_some(answer)
     };
-    let receipt = tokio::time::timeout(PATIENCE, settled).await.expect("the network recovers");
+    let receipt = until("the network recovers", settled).await;
     assert_eq!(receipt["ballot_hash"], ballot.hash().to_string());
     assert_eq!(gateway.get(&location, None).await.1["status"], "final");
     assert_eq!(gateway.counts(&id), (1, 1, 1));
@@ -324,9 +318,7 @@ async fn a_ballot_that_waits_for_a_quorum_is_pending_and_then_final() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_full_queue_says_so_and_forgets_nothing() {
     let (gateway, admin) = Gateway::with_admin().await;
-    let id = gateway.draft(&admin, |_| {}).await;
-    let credentials: Vec<_> = (0..4).map(|n| json!({"label": format!("b{n}"), "key": key_of(n).public().to_string()})).collect();
-    gateway.open_with_credentials(&admin, &id, &credentials).await;
+    let id = gateway.open_with_keys(&admin, 0..4).await;
     // A second gateway on the same network, whose queue nobody empties yet.
     let queue = Arc::new(MemoryQueue::new(2, Arc::clone(gateway.network.clock())));
     let mut backend = gateway.state.backend().clone();
@@ -341,12 +333,11 @@ async fn a_full_queue_says_so_and_forgets_nothing() {
     for n in 0..4 {
         let ballot = gateway.ballot(&id, &key_of(n), 1, marks(&[0])).await;
         let body = json!({"ballot": STANDARD.encode(ballot.to_canonical())});
-        let answer = gateway.http.put(format!("{url}/votes/{id}")).json(&body).send().await.unwrap();
-        statuses.push(answer.status().as_u16());
-        if answer.status() == 503 {
-            assert_eq!(problem_of(answer).await["code"], "queue_full");
-            let status: Value =
-                gateway.http.get(format!("{url}/ballots/{}", ballot.hash())).send().await.unwrap().json().await.unwrap();
+        let (status, answer) = answer_to(gateway.http.put(format!("{url}/votes/{id}")).json(&body)).await;
+        statuses.push(status);
+        if status == 503 {
+            assert_eq!(answer["code"], "queue_full");
+            let (_, status) = answer_to(gateway.http.get(format!("{url}/ballots/{}", ballot.hash()))).await;
             assert_eq!(status["status"], "unknown", "what was not taken is not pending");
         }
     }
@@ -432,12 +423,7 @@ async fn requests_that_are_too_large_too_slow_or_not_http_are_ended() {
     let mut refused = TcpStream::connect(gateway.address).await.unwrap();
     assert_eq!(read_all(&mut refused).await, "");
     drop(open);
-    let back = async {
-        while gateway.http.get(gateway.url("/healthz")).send().await.is_err() {
-            tokio::task::yield_now().await;
-        }
-    };
-    tokio::time::timeout(PATIENCE, back).await.expect("places are given back");
+    eventually("places are given back", async || gateway.http.get(gateway.url("/healthz")).send().await.is_ok()).await;
     gateway.stop().await;
 }
 

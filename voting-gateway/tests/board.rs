@@ -15,7 +15,7 @@ use voting_core::entry::Entry;
 use voting_core::ids::PartitionId;
 use voting_gateway::Config;
 
-use crate::support::{Gateway, expect_status, key_of, marks, roomy};
+use crate::support::{Gateway, expect_problem, expect_status, key_of, marks, roomy};
 
 /// Enough ballots to fill more than one tile.
 const BALLOTS: u32 = 260;
@@ -91,8 +91,8 @@ async fn vote(gateway: &Gateway, id: &str, sequences: std::ops::Range<u32>) -> V
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn other_programs_find_every_ballot_on_the_board_and_see_that_it_only_grew() {
-    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
-    let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
+    let (gateway, admin) = Gateway::four_with_admin().await;
+    let alice = gateway.login("alice").await;
     let id = gateway.open(&admin, |new| new["revote"] = json!("last-counts")).await;
     let (size, empty, _) = checkpoint(&gateway, &id).await;
     assert_eq!((size, empty.to_string().as_str()), (0, EMPTY), "a board is there before the first ballot");
@@ -153,20 +153,18 @@ async fn hashes_are_for_everyone_and_ballots_for_those_who_may_see_the_result() 
     assert_eq!(read(&gateway, &id, "tile/0/000.p/1", None).await.len(), 32);
     let entries = format!("{board}/tile/entries/000.p/1");
     for caller in [None, Some(&bob)] {
-        let (status, problem) = gateway.get(&entries, caller.map(String::as_str)).await;
-        assert_eq!((status, problem["code"].as_str()), (403, Some("results_hidden")));
+        expect_problem(403, "results_hidden", gateway.get(&entries, caller.map(String::as_str)).await);
     }
     assert_eq!(gateway.send(Method::GET, &entries, Some(&alice), None).await.status(), 200, "she has voted");
-    let (status, closed) = gateway.post(&format!("/elections/{id}/close"), Some(&admin), json!({})).await;
-    assert_eq!((status, &closed["phase"]), (200, &json!("published")), "{closed}");
+    assert_eq!(expect_status(200, gateway.step(&id, "close", &admin).await)["phase"], "published");
     assert_eq!(gateway.send(Method::GET, &entries, None, None).await.status(), 200, "the result is published");
     gateway.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn what_is_not_on_a_board_is_refused_by_name() {
-    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
-    let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
+    let (gateway, admin) = Gateway::four_with_admin().await;
+    let alice = gateway.login("alice").await;
     let draft = gateway.draft(&admin, |_| {}).await;
     let id = gateway.open(&admin, |_| {}).await;
     gateway.certify(&id, &alice, &key_of(0)).await;
@@ -231,8 +229,7 @@ async fn cosignatures_of_known_witnesses_are_kept_and_nothing_else() {
         let (actual, problem) = bring(text.clone()).await;
         assert_eq!((actual, problem["code"].as_str()), (status, Some(code)), "{text}: {problem}");
     }
-    let (status, problem) = gateway.post(&path, None, json!({ "checkpoint": "x", "more": 1 })).await;
-    assert_eq!((status, problem["code"].as_str()), (400, Some("invalid_request")), "{problem}");
+    expect_problem(400, "invalid_request", gateway.post(&path, None, json!({ "checkpoint": "x", "more": 1 })).await);
     assert_eq!(gateway.get(&format!("/board/{id}/witnessed"), None).await.1["code"], "not_witnessed");
 
     assert_eq!(bring(cosigned(&first, &[0, 2]).to_string()).await.0, 204);

@@ -8,7 +8,7 @@ use voting_gateway::mail::{MailAccountSettings, Security};
 use voting_gateway::testing::smtp::{MailServer, ReceivedMail, Step};
 
 use crate::support::dovecot::Dovecot;
-use crate::support::mailing::{Club, answer, members, post, until};
+use crate::support::mailing::{Club, answer, eventually, members, post, until};
 
 const PASSWORD: &str = "a password, with blanks";
 
@@ -96,8 +96,7 @@ async fn a_persons_mailbox_is_read_once_and_left_as_it_is() {
     let mut account = MailAccountSettings::default();
     account.imap = Some(dovecot.settings(Security::Starttls));
     let (club, mails) = invited(&server, &account, &members(4)).await;
-    let unreached =
-        async |count| until("the mailbox is read", async || (club.unreached().await.len() == count).then_some(())).await;
+    let unreached = async |count| eventually("the mailbox is read", async || club.unreached().await.len() == count).await;
     let two_more_looks = async || {
         let (_, sessions) = dovecot.fetched();
         until("it looks again", async || Some(dovecot.fetched()).filter(|(_, now)| *now >= sessions + 2)).await.0

@@ -14,7 +14,8 @@ use voting_client::transport::HttpTransport;
 use voting_client::voter::OpenQuestion;
 use voting_client::{BodyStream, Choice, Client, Error, MeetingDraft, ProxyRules, Question, Transport, TransportError, Voter};
 
-use crate::support::{Gateway, PATIENCE};
+use crate::support::Gateway;
+use crate::support::mailing::eventually;
 
 /// A phone's connection. It notes the requests, and may change what the gateway says about a meeting.
 struct Line {
@@ -201,15 +202,11 @@ async fn all_phones_get_the_very_same_bytes() {
     };
     let (ada, bob) = (hall.token("ada").await, hall.token("bob").await);
     // A new block between the two requests has the question written again.
-    let shared = async {
-        loop {
-            let (first, second) = (question_for(ada.clone()).await, question_for(bob.clone()).await);
-            if first.as_ptr() == second.as_ptr() {
-                break;
-            }
-            tokio::task::yield_now().await;
-        }
-    };
-    tokio::time::timeout(PATIENCE, shared).await.unwrap();
+    eventually("both get one copy", async || {
+        let first = question_for(ada.clone()).await;
+        let second = question_for(bob.clone()).await;
+        first.as_ptr() == second.as_ptr()
+    })
+    .await;
     hall.gateway.stop().await;
 }

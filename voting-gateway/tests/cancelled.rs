@@ -4,12 +4,12 @@ use serde_json::json;
 use voting_core::election::Phase;
 
 use crate::support::live::Client;
-use crate::support::{Gateway, key_of, marks};
+use crate::support::{Gateway, expect_status, key_of, marks};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_cancelled_election_has_no_figures_for_nobody() {
-    let gateway = Gateway::start().await;
-    let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
+    let (gateway, admin) = Gateway::with_admin().await;
+    let alice = gateway.login("alice").await;
     for results in ["voters", "public"] {
         let id = gateway.open(&admin, |election| election["results"] = json!(results)).await;
         gateway.certify(&id, &alice, &key_of(1)).await;
@@ -21,8 +21,7 @@ async fn a_cancelled_election_has_no_figures_for_nobody() {
         assert_eq!(client.follow(&channel("results")).await["data"]["total_votes"], 1);
 
         let reason = json!({"reason": "The list of candidates was wrong"});
-        let (status, cancelled) = gateway.post(&format!("{path}/cancel"), Some(&admin), reason).await;
-        assert_eq!((status, &cancelled["phase"]), (200, &json!("cancelled")), "{cancelled}");
+        assert_eq!(expect_status(200, gateway.post(&format!("{path}/cancel"), Some(&admin), reason).await)["phase"], "cancelled");
 
         for caller in [None, Some(alice.as_str()), Some(admin.as_str())] {
             for asked in ["results", "bundle"] {
@@ -44,8 +43,7 @@ async fn a_cancelled_election_has_no_figures_for_nobody() {
         let listed = list["data"]["elections"].as_array().unwrap().iter().find(|election| election["id"] == id.as_str()).unwrap();
         assert_eq!(listed["voted"], 0, "{listed}");
         assert_eq!(client.follow(&channel("board")).await["data"], json!({"total": 0}));
-        let state = gateway.network.replica().state();
-        let election = state.election(id.parse().unwrap()).unwrap();
+        let election = gateway.election(&id);
         assert_eq!((election.phase(), election.voted()), (Phase::Cancelled, 1), "the ledger forgets nothing");
     }
     gateway.stop().await;

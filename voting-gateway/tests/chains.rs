@@ -16,7 +16,7 @@ use voting_core::seams::{ManualClock, NodeName};
 use voting_core::verify::{Options, verify};
 
 use crate::support::live::{Client, position};
-use crate::support::mailing::until;
+use crate::support::mailing::eventually;
 use crate::support::{Gateway, PATIENCE, expect_status, key_of, marks, new_election, roomy};
 
 fn chain_of(id: &str) -> u16 {
@@ -60,8 +60,8 @@ fn cut_off(gateway: &Gateway, chain: u16) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn elections_spread_over_the_chains_and_every_route_finds_them() {
-    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
-    let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
+    let (gateway, admin) = Gateway::four_with_admin().await;
+    let alice = gateway.login("alice").await;
     assert_eq!(submit(&gateway, &admin, next_epoch(&gateway)).await.0, 201);
     let [first, second] = gateway.network.replica().state().chain_additions(3).try_into().unwrap();
     assert_eq!(submit(&gateway, &admin, second).await.1["code"], "chain_number");
@@ -105,8 +105,8 @@ async fn elections_spread_over_the_chains_and_every_route_finds_them() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn live_channels_cover_chains_that_are_added_later() {
-    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
-    let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
+    let (gateway, admin) = Gateway::four_with_admin().await;
+    let alice = gateway.login("alice").await;
     let on_main = gateway.open(&admin, |_| {}).await;
     let mut client = Client::hello(gateway.address, Some(&alice), json!({})).await;
     let mut last = position(&client.follow("me").await["pos"]);
@@ -145,7 +145,7 @@ async fn a_chain_without_a_quorum_gets_no_elections_and_holds_back_a_change() {
     gateway.draft(&admin, |_| {}).await;
     cut_off(&gateway, 1);
     let chain = gateway.network.chain(PartitionId(1)).unwrap();
-    until("the chain loses its quorum", async || (!chain.network.has_quorum()).then_some(())).await;
+    eventually("the chain loses its quorum", async || !chain.network.has_quorum()).await;
     assert_eq!(chain_of(&gateway.draft(&admin, |_| {}).await), 0);
     let metrics = gateway.http.get(gateway.url("/metrics")).send().await.unwrap().text().await.unwrap();
     assert!(metrics.contains("chain_has_quorum{chain=\"1\"} 0"), "{metrics}");

@@ -10,7 +10,7 @@ use tokio::time::{Instant, MissedTickBehavior, interval};
 use voting_core::election::Phase;
 use voting_core::testing::Numbers;
 
-use crate::support::{Gateway, expect_status, key_of, marks, roomy};
+use crate::support::{Gateway, expect_problem, expect_status, key_of, marks};
 
 /// The test's duration in seconds; `make soak` sets it.
 const SECONDS: &str = "VOTING_CLICK_SECONDS";
@@ -33,10 +33,9 @@ async fn an_election_does_not_notice_what_is_clicked_beside_it() {
     let number = |name| std::env::var(name).ok().map(|value: String| value.parse::<u64>().expect("a number"));
     let (asked, seed) = (number(SECONDS), number(SEED).unwrap_or(1));
     let seconds = asked.unwrap_or(12);
-    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::four_with_admin().await;
     let voters = Duration::from_secs(seconds).as_millis() / EVERY.as_millis();
-    let control = control(&gateway, &admin, voters as u64).await;
+    let control = gateway.open_with_keys(&admin, KEYS..KEYS + voters as u64).await;
 
     let mut people = [Clicker::new(&gateway, &admin, seed), Clicker::new(&gateway, &admin, seed + 1)];
     let [first, second] = &mut people;
@@ -54,8 +53,7 @@ async fn an_election_does_not_notice_what_is_clicked_beside_it() {
     let limit = if asked.is_some() { AT_ONCE } else { IN_TIME };
     assert!(slowest <= limit, "a vote waited for {slowest:.1?}");
 
-    let (status, closed) = gateway.post(&format!("/elections/{control}/close"), Some(&admin), json!({})).await;
-    assert_eq!((status, &closed["phase"]), (200, &json!("published")), "{closed}");
+    assert_eq!(expect_status(200, gateway.step(&control, "close", &admin).await)["phase"], "published");
     let (_, result) = gateway.get(&format!("/elections/{control}/results"), None).await;
     for (place, name) in (0..).zip(["Ada", "Grace", "Alan"]) {
         let votes = (0..voters as u64).filter(|voter| voter % 3 == place).count();
@@ -67,32 +65,21 @@ async fn an_election_does_not_notice_what_is_clicked_beside_it() {
 
 #[tokio::test]
 async fn who_closes_an_election_before_its_time_is_told_so_at_once_and_keeps_nobody_from_voting() {
-    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
-    let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
+    let (gateway, admin) = Gateway::four_with_admin().await;
+    let alice = gateway.login("alice").await;
     let next_week = gateway.state.backend().clock.now().saturating_add(WEEK);
     let fixed = gateway.open(&admin, |new| (new["timing"], new["end_date"]) = (json!("fixed"), json!(next_week.to_string()))).await;
-    let (status, again) = gateway.post(&format!("/elections/{fixed}/open"), Some(&admin), json!({})).await;
+    let (status, again) = gateway.step(&fixed, "open", &admin).await;
     assert_eq!((status, again["phase"].as_str()), (200, Some("open")), "it may have opened by itself: {again}");
     let control = gateway.open(&admin, |_| ()).await;
     gateway.certify(&control, &alice, &key_of(1)).await;
     for _ in 0..2 {
-        let (status, early) = gateway.post(&format!("/elections/{fixed}/close"), Some(&admin), json!({})).await;
-        assert_eq!((status, early["code"].as_str()), (409, Some("too_early")), "{early}");
+        let early = expect_problem(409, "too_early", gateway.step(&fixed, "close", &admin).await);
         assert!(early["detail"].as_str().unwrap().contains(&next_week.to_string()), "{early}");
     }
     expect_status(201, gateway.vote(&control, &key_of(1), 1, marks(&[0])).await);
     assert_eq!(gateway.get("/network/status", None).await.1.get("undecided_since"), None);
     gateway.stop().await;
-}
-
-/// An open election whose voters have their keys.
-async fn control(gateway: &Gateway, admin: &str, voters: u64) -> String {
-    let id = gateway.draft(admin, |new| new["title"] = json!("Control")).await;
-    let keys: Vec<_> = (0..voters)
-        .map(|voter| json!({"label": format!("voter {voter}"), "key": key_of(KEYS + voter).public().to_string()}))
-        .collect();
-    gateway.open_with_credentials(admin, &id, &keys).await;
-    id
 }
 
 /// Casts all votes sequentially. Returns the longest time until one was recorded.

@@ -33,7 +33,8 @@ use voting_gateway::{Backend, Config, GatewayState};
 
 use crate::files::{pdf, serves, store_file};
 use crate::own_secrets::erase;
-use crate::support::{Gateway, PATIENCE, key_of, marks, roomy};
+use crate::support::mailing::eventually;
+use crate::support::{Gateway, PATIENCE, expect_status, key_of, marks, roomy};
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 enum Fault {
@@ -97,15 +98,6 @@ impl Place for Shelf {
     }
 }
 
-async fn eventually(what: &str, mut holds: impl AsyncFnMut() -> bool) {
-    let polled = async {
-        while !holds().await {
-            tokio::time::sleep(Duration::from_millis(20)).await; // poll interval
-        }
-    };
-    tokio::time::timeout(PATIENCE, polled).await.expect(what);
-}
-
 /// A gateway on a network that keeps its data in a folder.
 struct Server {
     gateway: Gateway,
@@ -138,6 +130,12 @@ impl Server {
         let (copier, (stop, stopping)) = (Copier::start(self.source.clone(), plan).await.unwrap(), watch::channel(false));
         self.gateway.state.watch_copy(copier.monitor());
         Copy { shelf, key, stop, task: tokio::spawn(copier.run(stopping)) }
+    }
+
+    async fn caught_up_copy(&self, change: impl FnOnce(&mut CopyPlan)) -> Copy {
+        let copy = self.copy(change).await;
+        self.copied().await;
+        copy
     }
 
     async fn status(&self) -> Value {
@@ -178,15 +176,26 @@ impl Copy {
         Download::fetch(Arc::clone(&self.shelf) as _, &self.key, server.folder.path()).await.unwrap()
     }
 
+    /// Rebuilds the server in a new data folder, and returns the folder.
+    async fn recover(&self, server: &Server) -> PathBuf {
+        let data = server.path("new");
+        let download = self.download(server).await;
+        finish(download.rebuild(&data).await.unwrap(), &data).await;
+        data
+    }
+
     async fn stop(self) {
         self.stop.send(true).unwrap();
         self.task.await.unwrap().unwrap();
     }
 }
 
+fn store_in(data: &Path) -> RedbStore {
+    RedbStore::open(data.join("store.redb"), Arc::new(SystemClock::new())).unwrap()
+}
+
 async fn finish(rebuild: Rebuild, data: &Path) -> Rebuilt {
-    let store = RedbStore::open(data.join("store.redb"), Arc::new(SystemClock::new())).unwrap();
-    rebuild.finish(&store, Options::default(), None).await.unwrap()
+    rebuild.finish(&store_in(data), Options::default(), None).await.unwrap()
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -195,8 +204,7 @@ async fn changes_follow_one_by_one_and_none_is_lost_when_a_write_fails() {
     assert_eq!(server.status().await, json!({"state": "off", "waits": false}));
     let draft = server.gateway.draft(&server.admin, |_| {}).await;
     server.add_voters(&draft, 0..300).await;
-    let copy = server.copy(|_| {}).await;
-    server.copied().await;
+    let copy = server.caught_up_copy(|_| {}).await;
     let bytes = || copy.shelf.objects.lock().values().map(Vec::len).sum::<usize>();
     let whole = bytes();
 
@@ -219,13 +227,10 @@ async fn changes_follow_one_by_one_and_none_is_lost_when_a_write_fails() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_copy_has_the_key_of_a_secret_election() {
     let server = Server::start(roomy()).await;
-    let copy = server.copy(|_| {}).await;
-    server.copied().await;
+    let copy = server.caught_up_copy(|_| {}).await;
     server.gateway.open(&server.admin, |election| election["secrecy"] = json!("secret")).await;
     server.copied().await;
-    let (download, data) = (copy.download(&server).await, server.path("new"));
-    finish(download.rebuild(&data).await.unwrap(), &data).await;
-    let store = RedbStore::open(data.join("store.redb"), Arc::new(SystemClock::new())).unwrap();
+    let store = store_in(&copy.recover(&server).await);
     let keys = async |store: &dyn Store| {
         let listed = store.list("trustee", KeyClass::Account, "key:", None, 10).await.unwrap();
         listed.into_iter().map(|(key, found)| (key, found.value)).collect::<Vec<_>>()
@@ -240,13 +245,10 @@ async fn the_copy_has_files_from_before_and_after_it_began() {
     let server = Server::start(roomy()).await;
     let (earlier, later) = (pdf(300_000), pdf(600_000));
     store_file(&server.gateway, &server.admin, "pdf", &earlier).await;
-    let copy = server.copy(|_| {}).await;
-    server.copied().await;
+    let copy = server.caught_up_copy(|_| {}).await;
     store_file(&server.gateway, &server.admin, "pdf", &later).await;
     server.copied().await;
-    let (download, data) = (copy.download(&server).await, server.path("new"));
-    finish(download.rebuild(&data).await.unwrap(), &data).await;
-    let store = RedbStore::open(data.join("store.redb"), Arc::new(SystemClock::new())).unwrap();
+    let store = store_in(&copy.recover(&server).await);
     let restored = server.gateway.another(|backend| backend.store = Arc::new(store)).await;
     for file in [earlier, later] {
         assert!(serves(&restored, &file).await);
@@ -259,17 +261,13 @@ async fn the_copy_has_files_from_before_and_after_it_began() {
 async fn the_copy_follows_the_member_list() {
     let server = Server::start(roomy()).await;
     let import = async |email: &str| {
-        let imported = server.gateway.post("/members", Some(&server.admin), json!({"voters": [{"email": email}]})).await;
-        assert_eq!(imported.0, 200, "{imported:?}");
+        expect_status(200, server.gateway.post("/members", Some(&server.admin), json!({"voters": [{"email": email}]})).await);
     };
     import("old@example.org").await;
-    let copy = server.copy(|_| {}).await;
-    server.copied().await;
+    let copy = server.caught_up_copy(|_| {}).await;
     import("new@example.org").await;
     server.copied().await;
-    let (download, data) = (copy.download(&server).await, server.path("new"));
-    finish(download.rebuild(&data).await.unwrap(), &data).await;
-    let store = RedbStore::open(data.join("store.redb"), Arc::new(SystemClock::new())).unwrap();
+    let store = store_in(&copy.recover(&server).await);
     let values = async |store: &dyn Store| {
         let listed = store.list("member-list", KeyClass::Account, "", None, 10).await.unwrap();
         listed.into_iter().map(|(key, found)| (key, found.value)).collect::<Vec<_>>()
@@ -297,8 +295,7 @@ async fn generations_replace_each_other_and_a_lost_piece_is_written_again() {
     copy.stop().await;
 
     let server = Server::start(roomy()).await;
-    let copy = server.copy(|_| {}).await;
-    server.copied().await;
+    let copy = server.caught_up_copy(|_| {}).await;
     server.gateway.open(&server.admin, |_| {}).await;
     server.copied().await;
     let first = copy.shelf.ends().remove(0);
@@ -312,10 +309,8 @@ async fn generations_replace_each_other_and_a_lost_piece_is_written_again() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_running_server_stops_when_another_has_taken_its_place() {
     let server = Server::start(roomy()).await;
-    let copy = server.copy(|_| {}).await;
-    server.copied().await;
-    let (download, data) = (copy.download(&server).await, server.path("elsewhere"));
-    finish(download.rebuild(&data).await.unwrap(), &data).await;
+    let copy = server.caught_up_copy(|_| {}).await;
+    let data = copy.recover(&server).await;
     let mut source = None;
     let network = EmbeddedConfig { data: Some(data.clone()), ..EmbeddedConfig::default() };
     let _successor = Gateway::without_accounts(network, |mut backend| {
@@ -342,8 +337,7 @@ impl Server {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_machine_that_was_cloned_with_its_memory_notices_the_others_piece() {
     let server = Server::start(roomy()).await;
-    let copy = server.copy(|plan| plan.check_every = Duration::from_hours(1)).await;
-    server.copied().await;
+    let copy = server.caught_up_copy(|plan| plan.check_every = Duration::from_hours(1)).await;
     let (shelf, own) = (Arc::clone(&copy.shelf), copy.shelf.ends().pop().unwrap());
     eventually("its end is noted", async || shelf.objects.lock().get("newest") == Some(&own.clone().into_bytes())).await;
     let number: u64 = own[17..33].parse().unwrap();
@@ -403,8 +397,7 @@ async fn a_recovery_goes_back_to_a_chosen_time_and_a_drill_only_reads() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_idle_server_lists_its_copy_only_now_and_then() {
     let server = Server::start(roomy()).await;
-    let copy = server.copy(|plan| plan.check_every = Duration::from_millis(5)).await;
-    server.copied().await;
+    let copy = server.caught_up_copy(|plan| plan.check_every = Duration::from_millis(5)).await;
     let requests = || [&copy.shelf.reads, &copy.shelf.listings].map(|count| count.load(Ordering::Relaxed));
     let [reads, listings] = requests();
     eventually("it checks", async || requests()[0] >= reads + 60).await;
@@ -554,7 +547,7 @@ async fn a_backup_proves_its_chains_across_epochs_and_brings_all_of_them_back() 
     assert_eq!(restores, [(first, 1), (second, 1)]);
     // The record is certified like any block, and does not depend on the first authority's ledger.
     std::fs::remove_file(data.join("authority-0.redb")).unwrap();
-    let store = Arc::new(RedbStore::open(data.join("store.redb"), Arc::new(SystemClock::new())).unwrap());
+    let store = Arc::new(store_in(&data));
     Moment::of_folder(&data, store, network.clock().now()).await.unwrap().unwrap().write(&file, true).await.unwrap();
     let heights = |summary: &ServerSummary| summary.chains.iter().map(|end| end.height.0).collect::<Vec<_>>();
     assert_eq!(heights(&verify_server(&file).unwrap()), [heights(&made)[0] + 1, heights(&made)[1] + 1, 0]);
@@ -568,8 +561,7 @@ async fn a_backup_proves_its_chains_across_epochs_and_brings_all_of_them_back() 
 async fn no_generation_from_before_an_erasure_stays() {
     let server = Server::start(roomy()).await;
     let id = server.gateway.open(&server.admin, |_| {}).await;
-    let copy = server.copy(|_| {}).await;
-    server.copied().await;
+    let copy = server.caught_up_copy(|_| {}).await;
     let before = copy.shelf.generations();
     erase(&server.gateway, &server.admin, &id).await;
     eventually("the old generation goes", async || copy.shelf.generations().is_disjoint(&before)).await;

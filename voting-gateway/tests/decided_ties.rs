@@ -34,11 +34,8 @@ async fn closed(gateway: &Gateway, token: &str, draft: Draft, ballots: &[(&str, 
         ballots.iter().enumerate().map(|(number, (weight, _))| Member::new(label(number)).with_weight(weight)).collect();
     election.enrol(members).await.unwrap();
     election.open().await.unwrap();
-    let links = election.invitations().await.unwrap();
     for (number, (_, choice)) in ballots.iter().enumerate() {
-        let link = links.iter().find(|link| link.label == label(number)).unwrap();
-        let voter = gateway.client().with_link(link).await.unwrap();
-        voter.cast([choice.clone()]).await.unwrap();
+        gateway.voter(&election, &label(number)).await.cast([choice.clone()]).await.unwrap();
     }
     assert_eq!(election.close().await.unwrap().waits_for, Some(WaitsFor::Tie));
     let tie = election.tie().await.unwrap().unwrap();
@@ -58,8 +55,7 @@ async fn tied(gateway: &Gateway, token: &str, draft: Draft, questions: usize) ->
     let election = gateway.office(token).create(draft).await.unwrap();
     election.enrol(MEMBERS).await.unwrap();
     election.open().await.unwrap();
-    for (link, option) in election.invitations().await.unwrap().iter().zip(["Ada", "Bob"]) {
-        let voter = gateway.client().with_link(link).await.unwrap();
+    for (voter, option) in gateway.voters(&election, MEMBERS.len()).await.iter().zip(["Ada", "Bob"]) {
         voter.cast((0..questions).map(|_| Choice::one(option))).await.unwrap();
     }
     election
@@ -125,11 +121,9 @@ async fn the_chair_decides_the_tie_of_a_meetings_vote() {
     let meeting = office.convene(MeetingDraft::new("Autumn")).await.unwrap();
     meeting.roll().enrol(MEMBERS).await.unwrap();
     meeting.open_full().await.unwrap();
-    let mut members = Vec::new();
-    for link in meeting.roll().invitations().await.unwrap() {
-        let member = gateway.client().with_link(&link).await.unwrap();
+    let members = gateway.voters(&meeting.roll(), MEMBERS.len()).await;
+    for member in &members {
         member.check_in_full().await.unwrap();
-        members.push(member);
     }
     let vote = meeting.ask(VoteDraft::new(question("Chair")).by_name()).await.unwrap();
     for (member, option) in members.iter().zip(["Ada", "Bob"]) {

@@ -38,16 +38,10 @@ impl Hall {
         let proxies = Some(ProxyRulesModel { most_held: 5, most_percent: None, either: None });
         let meeting =
             office.create_meeting(&NewMeeting { title: "Autumn".into(), proxies, ..NewMeeting::default() }).await.unwrap();
-        meeting
-            .roll()
-            .enrol(weights.iter().enumerate().map(|(at, weight)| Member::new(label(at)).weighing(*weight)))
-            .await
-            .unwrap();
+        let roll = weights.iter().enumerate().map(|(at, weight)| Member::new(label(at)).weighing(*weight));
+        meeting.roll().enrol(roll).await.unwrap();
         meeting.open().await.unwrap();
-        let mut links = meeting.roll().invitations().await.unwrap();
-        links.sort_by(|one, other| one.label.cmp(&other.label));
-        let phones = gateway.client();
-        let members = try_join_all(links.iter().take(20).map(|link| phones.with_link(link))).await.unwrap();
+        let members = gateway.voters(&meeting.roll(), 20).await;
         try_join_all(members.iter().take(present).map(Voter::check_in)).await.unwrap();
         Self { gateway, token, meeting, members }
     }
@@ -227,10 +221,8 @@ async fn an_election_counts_people_too() {
     for member in 2..11 {
         election.record_proxy(&label(member), Some(&label(0))).await.unwrap();
     }
-    for link in election.invitations().await.unwrap() {
-        let Some(at) = (0..2).position(|member| link.label == label(member)) else { continue };
-        let voter = gateway.client().with_link(&link).await.unwrap();
-        voter.cast_for_all([Choice::one(["For", "Against"][at])]).await.unwrap();
+    for (voter, choice) in gateway.voters(&election, 2).await.iter().zip(["For", "Against"]) {
+        voter.cast_for_all([Choice::one(choice)]).await.unwrap();
     }
     let closed = election.close().await.unwrap();
     assert_eq!(closed.waits_for, Some(WaitsFor::Review));

@@ -4,7 +4,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use voting_api::{FiguresModel, HelperDuty, PaperVoters};
 use voting_client::office::Meeting;
-use voting_client::{Client, MeetingDraft, Question, VoteDraft};
+use voting_client::{MeetingDraft, Question, VoteDraft};
 use voting_core::election::{Precedence, ProxyRules};
 use voting_gateway::Role;
 
@@ -32,7 +32,7 @@ impl Staffed {
         let theo = someone(&gateway, "theo", Role::Organiser).await;
         let proxies = ProxyRules { most_held: 1, most_percent: None, is_either: false };
         let draft = MeetingDraft::new("Autumn").proxies(proxies).members_only();
-        let meeting = client(&gateway, &olga).office().convene(draft).await.unwrap();
+        let meeting = gateway.office(&olga).convene(draft).await.unwrap();
         meeting.roll().enrol(MEMBERS).await.unwrap();
         for (email, duty) in [("dora@example.com", HelperDuty::Door), ("Theo@example.com", HelperDuty::Teller)] {
             meeting.roll().change_helpers_full(&[email.to_owned()], Some(duty), &[]).await.unwrap();
@@ -46,15 +46,11 @@ impl Staffed {
     }
 }
 
-fn client(gateway: &Gateway, token: &str) -> Client {
-    gateway.client().with_token(token.to_owned())
-}
-
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_door_and_a_teller_do_their_jobs_and_see_no_held_result() {
     let Staffed { gateway, meeting, olga, dora, theo } = Staffed::start().await;
     let id = meeting.id();
-    let door = client(&gateway, &dora).office().meeting(id);
+    let door = gateway.office(&dora).meeting(id);
     assert!(door.attendance(None).await.unwrap_err().has_code("unknown_election"), "a duty begins with the announcement");
     meeting.open_full().await.unwrap();
     assert_eq!(today(&gateway, &dora).await, "meeting-in-session; ");
@@ -77,7 +73,7 @@ async fn the_door_and_a_teller_do_their_jobs_and_see_no_held_result() {
     let mut socket = live::Client::hello(gateway.address, Some(&theo), json!({})).await;
     let followed = socket.follow(&format!("election:{}:status", vote.id())).await;
     assert!(followed["code"].is_null(), "{followed}");
-    let teller = client(&gateway, &theo).office().election(vote.id());
+    let teller = gateway.office(&theo).election(vote.id());
     let marked = PaperVoters::with_labels([MEMBERS[1].to_owned()]);
     assert!(teller.mark_paper(&marked).await.unwrap_err().has_code("outside_duty"));
     vote.election().mark_paper(&marked).await.unwrap();
@@ -131,7 +127,7 @@ async fn a_limit_changes_only_when_it_is_named_and_is_refused_if_it_would_not_ho
     let promoted = staffed.set(json!({"helpers": ["dora@example.com"]})).await;
     assert_eq!((&promoted["helpers"][0]["name"], promoted.get("tellers")), (&json!("dora"), None), "{promoted}");
 
-    let board = client(gateway, olga).office().election(gateway.announce(olga, |_| {}).await.parse().unwrap());
+    let board = gateway.office(olga).election(gateway.announce(olga, |_| {}).await.parse().unwrap());
     let theos = ["theo@example.com".to_owned()];
     assert!(board.change_helpers_full(&theos, Some(HelperDuty::Door), &[]).await.unwrap_err().has_code("invalid_duty"));
     board.change_helpers_full(&theos, Some(HelperDuty::Teller), &[]).await.unwrap();

@@ -46,7 +46,6 @@ impl Hall {
     async fn set_up(draft: VoteDraft, secrecy: &str, early_choices: &[&str]) -> Self {
         let gateway = Gateway::with_outbox(|_| {}).await;
         let admin = gateway.login("admin").await;
-        let phones = gateway.client();
         let new = json!({"title": "Spring", "secrecy": secrecy, "proxies": {"most_held": 2}});
         let office = gateway.office(&admin);
         let meeting = office.create_meeting_full(&serde_json::from_value(new).unwrap()).await.unwrap();
@@ -56,12 +55,7 @@ impl Hall {
         meeting.announce_full().await.unwrap();
         vote.open_ahead_full().await.unwrap();
 
-        let mut links = meeting.roll().invitations().await.unwrap();
-        links.sort_by(|one, other| one.label.cmp(&other.label));
-        let mut members = Vec::new();
-        for link in &links {
-            members.push(phones.with_link(link).await.unwrap());
-        }
+        let members = gateway.voters(&meeting.roll(), NAMES.len()).await;
         members[DAN].grant_proxy(&members[DAN].find_holders("Ada").await.unwrap()[0]).await.unwrap();
         for member in [DAN, EVE] {
             members[member].in_vote(vote.id()).cast(early_choices.iter().map(|choice| Choice::one(*choice))).await.unwrap();
@@ -79,15 +73,16 @@ impl Hall {
         }
     }
 
-    async fn withdraw(&self, contest: u16, option: u16) {
-        self.withdraw_from(&self.vote, contest, option).await;
-    }
-
-    async fn withdraw_from(&self, vote: &MeetingVote, contest: u16, option: u16) {
+    async fn withdraw(&self, vote: &MeetingVote, contest: u16, option: u16) {
         let request = vote.election().request_withdrawal_full(contest, option, "Has left").await.unwrap();
         let second = someone(&self.gateway, "olga", Role::Admin).await;
         let agree = format!("/elections/{}/withdrawals/{}/agree", vote.id(), request.number);
         assert_eq!(self.gateway.post(&agree, Some(&second), json!({})).await.0, 200);
+    }
+
+    async fn call_and_cancel(&self) {
+        self.vote.call().await.unwrap();
+        self.vote.setting_aside_early_ballots().cancel_full("The network failed").await.unwrap();
     }
 
     async fn item(&self) -> AgendaItem {
@@ -190,8 +185,7 @@ async fn repeating_a_counted_vote_is_confirmed_and_cancelling_the_repeat_restore
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn hands_after_a_cancellation_are_confirmed_and_none_is_raised_for_an_instructed_member() {
     let hall = Hall::with_motion().await;
-    hall.vote.call().await.unwrap();
-    hall.vote.setting_aside_early_ballots().cancel_full("The network failed").await.unwrap();
+    hall.call_and_cancel().await;
     let hands =
         |in_favour| NewDecision::on(hall.vote.id(), DecidedBy::Hands).carried().with_hands(HandCount::new(in_favour, 0, None));
     assert_refused(hall.meeting.decide(&hands(3)).await, "early_ballots", "had 2 early ballots");
@@ -241,8 +235,7 @@ async fn an_instruction_binds_whatever_the_sides_of_a_motion_are_called() {
     let contest = json!({"title": "Budget", "motion": true, "options": [{"name": "Adopt the budget"}, {"name": "Reject"}]});
     let new: NewVote = serde_json::from_value(json!({"contests": [contest]})).unwrap();
     let hall = Hall::with(new.into(), "Reject").await;
-    hall.vote.call().await.unwrap();
-    hall.vote.setting_aside_early_ballots().cancel_full("The network failed").await.unwrap();
+    hall.call_and_cancel().await;
     assert!(!hall.holder_may_vote(&hall.vote.repeat(RunOffKeep::All).await.unwrap()).await);
     hall.gateway.stop().await;
 }
@@ -275,7 +268,7 @@ async fn a_holder_is_free_in_a_run_off_that_drops_a_candidate() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_holder_is_free_once_a_candidate_has_withdrawn_and_the_member_is_not_told_otherwise() {
     let hall = Hall::with(VoteDraft::new(Question::choose_one("Chair", ["Kim", "Lee", "Max"])), "Kim").await;
-    hall.withdraw(0, 0).await;
+    hall.withdraw(&hall.vote, 0, 0).await;
     hall.vote.call().await.unwrap();
     assert!(!hall.holder_may_vote(&hall.vote).await, "his own ballot still counts in this vote");
 
@@ -295,9 +288,8 @@ async fn an_instruction_on_a_motion_outlasts_a_withdrawal_from_another_question(
     let new: NewVote =
         serde_json::from_value(json!({"title": "Both", "contests": [{"title": "Boat", "motion": true}, chair]})).unwrap();
     let hall = Hall::set_up(new.into(), "open", &["Against", "Kim"]).await;
-    hall.withdraw(1, 2).await;
-    hall.vote.call().await.unwrap();
-    hall.vote.setting_aside_early_ballots().cancel_full("The network failed").await.unwrap();
+    hall.withdraw(&hall.vote, 1, 2).await;
+    hall.call_and_cancel().await;
     assert!(!hall.holder_may_vote(&hall.vote.repeat(RunOffKeep::All).await.unwrap()).await);
     hall.gateway.stop().await;
 }
@@ -335,10 +327,9 @@ async fn the_minutes_count_the_early_ballots_on_an_item_that_was_never_put() {
 async fn an_instruction_that_was_given_after_a_withdrawal_binds() {
     let chair = VoteDraft::new(Question::choose_one("Chair", ["Kim", "Lee", "Max"]));
     let hall = Hall::with(chair.revote(RevoteRule::LastCounts), "Kim").await;
-    hall.withdraw(0, 0).await;
+    hall.withdraw(&hall.vote, 0, 0).await;
     hall.members[DAN].in_vote(hall.vote.id()).cast([Choice::one("Lee")]).await.unwrap();
-    hall.vote.call().await.unwrap();
-    hall.vote.setting_aside_early_ballots().cancel_full("The network failed").await.unwrap();
+    hall.call_and_cancel().await;
     assert!(!hall.holder_may_vote(&hall.vote.repeat(RunOffKeep::All).await.unwrap()).await);
     hall.gateway.stop().await;
 }
@@ -346,10 +337,9 @@ async fn an_instruction_that_was_given_after_a_withdrawal_binds() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_withdrawal_in_a_cancelled_repeat_frees_the_holders_hand() {
     let hall = Hall::with(VoteDraft::new(Question::choose_one("Chair", ["Kim", "Lee", "Max"])), "Kim").await;
-    hall.vote.call().await.unwrap();
-    hall.vote.setting_aside_early_ballots().cancel_full("The network failed").await.unwrap();
+    hall.call_and_cancel().await;
     let repeat = hall.vote.repeat(RunOffKeep::All).await.unwrap();
-    hall.withdraw_from(&repeat, 0, 0).await;
+    hall.withdraw(&repeat, 0, 0).await;
     repeat.cancel_full("It failed again").await.unwrap();
     let mut by_hands = NewDecision::on(hall.vote.id(), DecidedBy::Hands);
     by_hands.elected = Some(vec!["Lee".to_owned()]);

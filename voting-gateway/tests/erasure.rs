@@ -13,7 +13,7 @@ use voting_gateway::audit::Record;
 use voting_gateway::backup::{self, Metadata, Options};
 
 use crate::organisers::someone;
-use crate::support::mailing::until;
+use crate::support::mailing::{eventually, until};
 use crate::support::{Gateway, key_of, marks};
 
 /// A gateway with an outbox, and its administrator.
@@ -53,8 +53,7 @@ impl Office {
         let id = self.gateway.open(&self.admin, |_| {}).await;
         let path = format!("/elections/{id}");
         self.post(&format!("{path}/mailings"), json!({"kind": "invitation"})).await;
-        let is_sent = async || (self.get(&format!("{path}/mailings/1")).await["mailing"]["state"] == "done").then_some(());
-        until("the invitations", is_sent).await;
+        eventually("the invitations", async || self.get(&format!("{path}/mailings/1")).await["mailing"]["state"] == "done").await;
         self.gateway.certify(&id, &self.gateway.login("alice").await, &key_of(1)).await;
         assert!(self.gateway.vote(&id, &key_of(1), 1, marks(&[1])).await.0 < 300);
         assert_eq!(self.post(&format!("{path}/close"), json!({})).await["phase"], "published");
@@ -127,12 +126,8 @@ async fn a_meeting_is_erased_with_its_votes_and_only_once_it_is_over() {
     let meeting = format!("/elections/{id}");
     office.post(&format!("{meeting}/voters"), json!({"voters": [{"email": "alice@example.com"}]})).await;
     office.post(&format!("/meetings/{id}/announce"), json!({})).await;
-    let vote = office
-        .post(
-            &format!("/meetings/{id}/votes"),
-            json!({"contests": [{"title": "Dues", "motion": true}], "secret": false, "when": "later"}),
-        )
-        .await;
+    let dues = json!({"contests": [{"title": "Dues", "motion": true}], "secret": false, "when": "later"});
+    let vote = office.post(&format!("/meetings/{id}/votes"), dues).await;
     let vote = format!("/elections/{}/erasure", vote["id"].as_str().unwrap());
     assert_eq!(office.refusal(Method::POST, &format!("{meeting}/erasure"), json!({})).await, "wrong_phase");
     assert_eq!(office.voters(&meeting).await, 1);
@@ -172,7 +167,7 @@ async fn a_hold_blocks_requests_and_the_retention_period() {
     assert_eq!((office.voters(&disputed).await, office.voters(&running).await), (2, 2));
     office.ok(Method::DELETE, &hold, Value::Null).await;
     assert_eq!(office.report(&disputed).await["voters"], 2);
-    until("the audit log", async || office.audit_log().await.contains("retention period").then_some(())).await;
+    eventually("the audit log", async || office.audit_log().await.contains("retention period")).await;
     office.gateway.stop().await;
 }
 
@@ -194,8 +189,8 @@ async fn the_scheduler_finishes_an_interrupted_erasure_and_repeats_one_that_was_
     for (key, found) in saved {
         store.put(key, found.value, Condition::Any, None).await.unwrap();
     }
-    let is_gone = async || store.list("rolls", KeyClass::Account, "", None, 10).await.unwrap().is_empty().then_some(());
-    until("the second erasure", is_gone).await;
+    let is_gone = async || store.list("rolls", KeyClass::Account, "", None, 10).await.unwrap().is_empty();
+    eventually("the second erasure", is_gone).await;
     assert_eq!(office.voters(&election).await, 0);
     office.gateway.stop().await;
 }

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::support::Gateway;
+use crate::support::{Gateway, answer_to};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_refusal_names_the_field_and_the_limit() {
@@ -74,7 +74,7 @@ async fn a_misspelt_field_gets_a_suggestion() {
         ("/members", "application/vnd.voting.list+json", upload, "unknown_field", "choices"),
     ] {
         let request = gateway.http.post(gateway.url(path)).bearer_auth(&admin).header("content-type", kind);
-        let problem: Value = request.body(body.to_string()).send().await.unwrap().json().await.unwrap();
+        let (_, problem) = answer_to(request.body(body.to_string())).await;
         assert_eq!(problem["code"], code, "{problem}");
         assert!(problem["detail"].as_str().unwrap().ends_with(&format!("; did you mean `{meant}`?")), "{problem}");
     }

@@ -13,13 +13,13 @@ use voting_client::api::FileKind;
 use voting_client::{Client, Error};
 use voting_cluster::store::MemoryStore;
 use voting_core::codec::Canonical as _;
-use voting_core::seams::{Condition, KeyClass, ManualClock, StoreKey};
+use voting_core::seams::{Condition, KeyClass, StoreKey};
 use voting_gateway::backup::schedule::{Plan, Schedule};
 use voting_gateway::backup::{Options, restore};
 use zune_jpeg::JpegDecoder;
 use zune_jpeg::zune_core::bytestream::ZCursor;
 
-use crate::support::{Another, Gateway, expect_status, new_election, roomy};
+use crate::support::{Another, Gateway, answer_to, expect_status, new_election};
 
 const COLOURS: [[u8; 3]; 4] = [[255, 0, 0], [0, 255, 0], [0, 0, 255], [255; 3]];
 const GREYS: [[u8; 3]; 4] = [[76; 3], [150; 3], [29; 3], [255; 3]];
@@ -38,9 +38,7 @@ fn hash_of(file: &[u8]) -> String {
 }
 
 async fn upload(gateway: &Gateway, token: &str, kind: &str, file: &[u8]) -> (u16, Value) {
-    let request = gateway.http.post(gateway.url(&format!("/files?kind={kind}"))).bearer_auth(token).body(file.to_vec());
-    let response = request.send().await.unwrap();
-    (response.status().as_u16(), response.json().await.unwrap())
+    answer_to(gateway.http.post(gateway.url(&format!("/files?kind={kind}"))).bearer_auth(token).body(file.to_vec())).await
 }
 
 /// Returns the hash of what was stored.
@@ -212,8 +210,7 @@ async fn a_draft_names_only_stored_files_of_the_right_kind() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn unused_files_go_after_a_week_and_the_total_is_bounded() {
-    let clock = Arc::new(ManualClock::new("2026-05-01T08:00:00Z".parse().unwrap()));
-    let gateway = Gateway::with(roomy(), |backend| backend.clock = Arc::clone(&clock) as _).await;
+    let (gateway, clock) = Gateway::at_time("2026-05-01T08:00:00Z").await;
     let admin = gateway.login("admin").await;
     let attach = async |bytes: usize| {
         let hash = store_file(&gateway, &admin, "pdf", &pdf(bytes)).await;

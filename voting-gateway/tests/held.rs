@@ -5,9 +5,9 @@ use std::time::Duration;
 use futures_util::future::try_join_all;
 use reqwest::Method;
 use voting_api::proofs::proof;
-use voting_client::office::{Election, Member};
+use voting_client::office::Member;
 use voting_client::trustee::Comparison;
-use voting_client::{Choice, Client, Draft, MeetingDraft, Question, Voter};
+use voting_client::{Choice, Draft, MeetingDraft, Question, Voter};
 use voting_core::Phase;
 use voting_core::count::bylaws::{Bylaws, TieStep};
 
@@ -17,11 +17,6 @@ fn chair() -> Question {
     let mut rules = Bylaws::default();
     rules.ties = vec![TieStep::Person];
     Question::choose_one("Chair", ["Ada", "Bob"]).rules(&rules)
-}
-
-async fn voters(stranger: &Client, election: &Election) -> Vec<Voter> {
-    let links = election.invitations().await.unwrap();
-    try_join_all(links.iter().map(|link| stranger.with_link(link))).await.unwrap()
 }
 
 async fn vote_to_a_tie(voters: &[Voter]) {
@@ -43,7 +38,7 @@ async fn only_organisers_get_the_bundle_from_the_decryption_until_the_publicatio
     election.publish_now().await.unwrap();
     trustee.make_key().await.unwrap();
     election.open().await.unwrap();
-    vote_to_a_tie(&voters(&stranger, &election).await).await;
+    vote_to_a_tie(&gateway.voters(&election, 10).await).await;
     election.clone().with_patience(Duration::ZERO).close_unpublished().await.unwrap();
     stranger.audit(id).await.unwrap();
     assert!(trustee.decrypt().await.unwrap());
@@ -82,7 +77,7 @@ async fn a_meetings_bundle_waits_while_a_secret_vote_waits_at_a_tie() {
     let meeting = office.convene(MeetingDraft::new("Autumn")).await.unwrap();
     meeting.roll().enrol((1..=4).map(Member::numbered)).await.unwrap();
     meeting.open_full().await.unwrap();
-    let members = voters(&stranger, &meeting.roll()).await;
+    let members = gateway.voters(&meeting.roll(), 4).await;
     try_join_all(members.iter().map(Voter::check_in_full)).await.unwrap();
     let vote = meeting.ask(chair()).await.unwrap();
     vote_to_a_tie(&members.iter().map(|member| member.in_vote(vote.id())).collect::<Vec<_>>()).await;

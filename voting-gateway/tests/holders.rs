@@ -46,10 +46,6 @@ impl Hall {
         self.gateway.ok(method, path, &self.admin, body).await
     }
 
-    async fn get(&self, path: &str) -> Value {
-        self.ask(Method::GET, path, Value::Null).await
-    }
-
     async fn chair(&self, route: &str, body: Value) -> Value {
         self.ask(Method::POST, &format!("/meetings/{}/{route}", self.meeting.id()), body).await
     }
@@ -64,7 +60,7 @@ impl Hall {
     }
 
     async fn member(&self, label: &str) -> Voter {
-        self.device(&self.link(label).await).await.unwrap()
+        self.gateway.voter(&self.meeting.roll(), label).await
     }
 
     async fn proxy(&self, member: &str, holder: Option<&str>) {
@@ -81,11 +77,6 @@ impl Hall {
         let sheet = if with_times { self.meeting.attendance_list_with_times().await } else { self.meeting.attendance_list().await };
         let sheet = String::from_utf8(sheet.unwrap()).unwrap();
         sheet.lines().find(|row| row.starts_with(&format!("{label},"))).unwrap_or_else(|| panic!("{sheet}")).to_owned()
-    }
-
-    /// Returns the votes for and against.
-    fn tally(&self, vote: ElectionId) -> Vec<u64> {
-        self.gateway.election(vote).tally().unwrap().0[0].options.clone()
     }
 }
 
@@ -118,7 +109,7 @@ async fn a_holder_is_told_and_can_decline_and_the_list_keeps_them() {
     for number in [1, 2, 1] {
         ivo.decline_proxy(number).await.unwrap();
     }
-    assert_eq!(hall.tally(vote), [1, 0], "the ballot that he has cast stays");
+    assert_eq!(hall.gateway.tally(vote), [1, 0], "the ballot that he has cast stays");
     let (unas, kims) = (una.standing_full().await.unwrap(), hall.member("3").await.standing_full().await.unwrap());
     assert_eq!((unas.holder, unas.declined.unwrap().holder), (None, "Ivo Marsh".to_owned()));
     assert_eq!(kims.warnings[0].kind, ProxyLapse::OnlyInPerson);
@@ -221,7 +212,7 @@ async fn a_representative_votes_only_for_others_and_is_never_a_voter() {
     let (vote_id, tablet) = (vote.election().id(), hall.device(&link).await.unwrap());
     assert!(tablet.in_vote(vote_id).cast([Choice::one("For")]).await.is_err(), "he has no vote of his own");
     assert_eq!(tablet.in_vote(vote_id).cast_for_all([Choice::one("For")]).await.unwrap().len(), 1);
-    assert_eq!(hall.tally(vote_id), [1, 0]);
+    assert_eq!(hall.gateway.tally(vote_id), [1, 0]);
     vote.close_full().await.unwrap();
     let list = hall.meeting.attendance(None).await.unwrap();
     assert_eq!((list.members.len(), list.representatives.len()), (5, 2));
@@ -239,7 +230,7 @@ async fn a_representative_votes_only_for_others_and_is_never_a_voter() {
     hall.meeting.close_full().await.unwrap();
     hall.ask(Method::POST, &format!("/elections/{id}/erasure"), json!({})).await;
     assert_eq!(records(backend.store.as_ref(), id).await, 0);
-    assert!(!hall.get("/outbox").await.to_string().contains("lex@example.org"));
+    assert!(!hall.ask(Method::GET, "/outbox", Value::Null).await.to_string().contains("lex@example.org"));
     hall.gateway.stop().await;
 }
 
@@ -279,7 +270,7 @@ async fn instructions_and_proxies_outlast_an_adjournment() {
     let for_una = ivo.standing_full().await.unwrap().votes.remove(0).ballots.remove(1);
     assert_eq!((for_una.in_person, for_una.standing.unwrap().status), (true, VotingStatus::AlreadyVoted));
     assert_eq!(ivo.in_vote(vote).cast_for_all([Choice::one("For")]).await.unwrap().len(), 1);
-    assert_eq!(hall.tally(vote), [1, 1]);
+    assert_eq!(hall.gateway.tally(vote), [1, 1]);
     assert_eq!(hall.meeting.check_out_full("2").await.unwrap().warnings[0].kind, ProxyLapse::HolderLeft);
     hall.gateway.stop().await;
 }

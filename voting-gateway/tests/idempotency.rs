@@ -8,12 +8,11 @@ use serde_json::{Value, json};
 use voting_gateway::office;
 
 use crate::support::held::Held;
-use crate::support::{Gateway, new_election};
+use crate::support::{Gateway, answer_to, expect_problem, new_election};
 
 async fn post(gateway: &Gateway, at: SocketAddr, path: &str, token: &str, key: &str, body: &Value) -> (u16, Value) {
     let request = gateway.http.post(format!("http://{at}{path}")).bearer_auth(token).header("idempotency-key", key);
-    let response = request.json(body).send().await.unwrap();
-    (response.status().as_u16(), response.json().await.unwrap())
+    answer_to(request.json(body)).await
 }
 
 async fn create(gateway: &Gateway, at: SocketAddr, token: &str, key: &str, election: &Value) -> (u16, Value) {
@@ -57,8 +56,7 @@ async fn a_key_belongs_to_one_caller_and_one_request() {
     let (status, first) = send(&admin, "k", "Board").await;
     assert_eq!(status, 201, "an invalid request does not use up its key: {first}");
 
-    let (status, refused) = send(&admin, "k", "Chair").await;
-    assert_eq!((status, &refused["code"]), (422, &json!("idempotency_key_reused")));
+    expect_problem(422, "idempotency_key_reused", send(&admin, "k", "Chair").await);
     for key in ["two words", &"k".repeat(256)] {
         assert_eq!(send(&admin, key, "Board").await.1["code"], "invalid_request");
     }

@@ -83,13 +83,12 @@ async fn a_link_is_sent_again_to_the_address_on_the_roll_and_nobody_learns_who_i
     let (gateway, admin, mut mails) = start().await;
     let id = gateway.draft(&admin, |_| {}).await;
     let list = "Member number,Name,Email\n1,Ann Lee,lee@example.org\n2,Ben Lee,lee@example.org\n3,Cem,cem@example.org\n";
-    let upload = gateway.http.post(gateway.url(&format!("/elections/{id}/voters"))).bearer_auth(&admin);
-    assert_eq!(upload.header("content-type", "text/csv").body(list).send().await.unwrap().status(), 200);
+    expect_status(200, gateway.post_csv(&format!("/elections/{id}/voters"), &admin, list).await);
     let resend = async |email: &str| gateway.post(&format!("/elections/{id}/links/resend"), None, json!({"email": email})).await;
     let step = async |path: &str, body: Value| gateway.post(&format!("/elections/{id}/{path}"), Some(&admin), body).await.0;
     let mut next = async || tokio::time::timeout(PATIENCE, mails.recv()).await.unwrap().unwrap();
     assert_eq!(resend("lee@example.org").await.1["code"], "unknown_election");
-    assert_eq!((step("publish", json!({})).await, step("open", json!({})).await), (200, 200));
+    gateway.publish_and_open(&admin, &id).await;
     assert_eq!(resend("lee@example.org").await.1["code"], "links_not_mailed");
 
     assert_eq!(step("mailings", json!({"kind": "invitation"})).await, 201);

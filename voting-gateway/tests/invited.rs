@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use voting_core::crypto::{PublicKey, SigningKey};
 
 use crate::sealed::draft;
-use crate::support::{Gateway, key_of, new_election};
+use crate::support::{Gateway, expect_problem, key_of, new_election};
 
 fn sealing(names: &[&str]) -> Value {
     json!({"min_ballots": 1, "trustees": names.iter().map(|name| json!({"name": name})).collect::<Vec<_>>()})
@@ -31,8 +31,7 @@ async fn trustees_make_their_keys_by_a_link() {
     let publish = format!("/elections/{id}/publish");
     let (_, shown) = gateway.get(&format!("/elections/{id}"), Some(&admin)).await;
     assert_eq!(shown["sealing"]["trustees"][0]["awaited"], true);
-    let (status, awaited) = gateway.publish_checked(gateway.address, &id, &admin).await;
-    assert_eq!((status, &awaited["code"]), (409, &json!("trustees_awaited")));
+    let awaited = expect_problem(409, "trustees_awaited", gateway.publish_checked(gateway.address, &id, &admin).await);
     assert!(awaited["detail"].as_str().unwrap().contains("Ann, Ben"), "{awaited}");
 
     let [ann, ben] = [code(&gateway, &admin, &id, 0).await, code(&gateway, &admin, &id, 1).await];
@@ -68,8 +67,7 @@ async fn a_link_belongs_to_a_name_and_an_election() {
     let ann = code(&gateway, &admin, &id, 0).await;
     let key = key_of(901).public();
     for (election, code) in [(&other, ann.as_str()), (&id, ""), (&id, "AAAAAAAAAAAAAAAAAAAAAA")] {
-        let (status, refused) = send(&gateway, election, code, key).await;
-        assert_eq!((status, &refused["code"]), (401, &json!("unknown_trustee_link")));
+        expect_problem(401, "unknown_trustee_link", send(&gateway, election, code, key).await);
     }
     // A client replaces Ann's name, and sends her placeholder key back.
     let (_, shown) = gateway.get(&format!("/elections/{id}"), Some(&admin)).await;

@@ -8,7 +8,8 @@ use voting_core::election::Phase;
 use voting_gateway::Role;
 
 use crate::organisers::{audit_log, someone};
-use crate::support::{Gateway, key_of, marks};
+use crate::support::mailing::eventually;
+use crate::support::{Gateway, expect_problem, key_of, marks};
 
 /// Asks to add voters, by address.
 async fn ask(gateway: &Gateway, id: &str, token: &str, voters: &[&str], reason: &str) -> (u16, Value) {
@@ -72,8 +73,7 @@ async fn who_was_forgotten_votes_once_a_second_person_agrees() {
 async fn nobody_is_asked_before_the_election_is_published() {
     let (gateway, admin) = Gateway::with_admin().await;
     let id = gateway.draft(&admin, |_| {}).await;
-    let (status, problem) = ask(&gateway, &id, &admin, &["new@example.com"], "Forgotten").await;
-    assert_eq!((status, &problem["code"]), (409, &json!("wrong_phase")), "{problem}");
+    expect_problem(409, "wrong_phase", ask(&gateway, &id, &admin, &["new@example.com"], "Forgotten").await);
     assert_eq!(gateway.ask(Method::POST, &format!("/elections/{id}/late-voters/1/agree"), Some(&admin), None).await.0, 404);
     gateway.stop().await;
 }
@@ -160,16 +160,8 @@ async fn voting_goes_on_until_a_later_time_for_everybody_to_see() {
     assert_eq!((status, &prolonged["closes_at"], &prolonged["end_date"]), (200, &json!(later), &json!(first)), "{prolonged}");
     assert_eq!(gateway.get("/elections", None).await.1[0]["end_date"], json!(later));
 
-    let mut heights = gateway.network.replica().heights();
-    let election = async |until: Phase| loop {
-        let now = gateway.election(&id);
-        if now.phase() >= until {
-            return now;
-        }
-        heights.changed().await.unwrap();
-    };
-    let mut election = election;
-    let closed = election(Phase::Closed).await;
+    eventually("it closes", async || gateway.election(&id).phase() >= Phase::Closed).await;
+    let closed = gateway.election(&id);
     let at = closed.acts().iter().find(|act| act.phase == Phase::Closed).unwrap().timestamp;
     assert!(at >= later.parse().unwrap(), "closed at {at}, not before {later}");
     assert_eq!(prolong(&end(60)).await.1["code"], "wrong_phase");

@@ -57,19 +57,14 @@ async fn a_link_leads_to_its_ballot_and_to_nothing_else() {
 async fn a_key_made_elsewhere_shows_whose_it_is_and_opens_nothing_else() {
     let (gateway, admin) = Gateway::with_admin().await;
     let seats = json!({"credentials": [{"label": "17", "key": key_of(1).public().to_string(), "weight": 3}]});
-    let mut elections = Vec::new();
-    for credentials in [Some(seats), None] {
-        let id = gateway.draft(&admin, |_| {}).await;
+    let id = &gateway.draft(&admin, |_| {}).await;
+    let other = &gateway.draft(&admin, |_| {}).await;
+    expect_status(200, gateway.post(&format!("/elections/{id}/credentials"), Some(&admin), seats).await);
+    for election in [id, other] {
         let voters = json!({"voters": [{"email": "alice@example.com"}]});
-        let steps =
-            [("credentials", credentials), ("voters", Some(voters)), ("publish", Some(json!({}))), ("open", Some(json!({})))];
-        for (path, body) in steps.into_iter().filter_map(|(path, body)| Some((path, body?))) {
-            let (status, answer) = gateway.post(&format!("/elections/{id}/{path}"), Some(&admin), body).await;
-            assert_eq!(status, 200, "{path}: {answer}");
-        }
-        elections.push(id);
+        expect_status(200, gateway.post(&format!("/elections/{election}/voters"), Some(&admin), voters).await);
+        gateway.publish_and_open(&admin, election).await;
     }
-    let (id, other) = (&elections[0], &elections[1]);
     let shown = |election: &str, key: u64| proof(election.parse().unwrap(), &key_of(key));
     let enter = async |code: &str| gateway.post("/auth/link", None, json!({"code": code})).await;
     let (status, session) = enter(&shown(id, 1)).await;
@@ -139,9 +134,8 @@ async fn letters_are_out_until_somebody_needs_another() {
             [&reach["by_mail"], &reach["by_letter"], &reach["letters_out"]].map(|count| count.as_u64().unwrap())
         };
         let letters = async |out: bool| {
-            let noted =
-                gateway.ask(Method::PUT, &format!("/elections/{id}/letters"), Some(&admin), Some(json!({"out": out}))).await;
-            assert_eq!(noted.0, 200, "{}", noted.1);
+            let path = format!("/elections/{id}/letters");
+            expect_status(200, gateway.ask(Method::PUT, &path, Some(&admin), Some(json!({"out": out}))).await);
         };
         let bob = format!("/elections/{id}/voters/bob@example.com");
         let by_mail = u64::from(sends_mail);

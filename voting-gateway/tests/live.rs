@@ -1,7 +1,6 @@
 //! Live updates, as clients of /ws see them.
 
 use std::collections::BTreeSet;
-use std::sync::Arc;
 use std::time::Duration;
 
 use futures_util::StreamExt as _;
@@ -13,11 +12,11 @@ use voting_core::certificate::{Statement, Vote};
 use voting_core::entry::Entry;
 use voting_core::evidence::{Accusation, Evidence};
 use voting_core::ids::{AuthorityIndex, BlockHash, View};
-use voting_core::seams::ManualClock;
 use voting_gateway::{Backend, Config, GatewayState, Limits};
 
 use crate::support::live::{Client, ballots_of, take_ballots};
-use crate::support::{Gateway, PATIENCE, expect_status, key_of, marks, roomy};
+use crate::support::mailing::eventually;
+use crate::support::{Gateway, PATIENCE, expect_problem, expect_status, key_of, marks, roomy};
 
 /// A second gateway of the same network.
 async fn another(gateway: &Gateway) -> (std::net::SocketAddr, watch::Sender<bool>, tokio::task::JoinHandle<std::io::Result<()>>) {
@@ -86,12 +85,7 @@ async fn a_vote_moves_what_others_see_as_far_as_they_may() {
     assert_eq!(of_bob.follow(&channel("results")).await["t"], "snapshot", "now bob has voted");
 
     expect_status(200, gateway.post(&format!("/elections/{id}/close"), Some(&admin), json!({})).await);
-    let result = loop {
-        let result = of_alice.next_event(&channel("results"), "result").await;
-        if result["data"]["phase"] == "published" {
-            break result;
-        }
-    };
+    let result = of_alice.next_event_where(&channel("results"), "result", |data| data["phase"] == "published").await;
     assert_eq!(result["data"]["final"], true);
     assert_eq!(result["data"]["accounts"][0]["verdict"], "elected");
     let (_, same) = gateway.get(&format!("/elections/{id}/results"), Some(&alice)).await;
@@ -146,21 +140,12 @@ async fn figures_are_not_sent_to_those_who_may_not_see_them() {
     gateway.stop().await;
 }
 
-/// Registers `count` voters by credentials, and opens the election.
-async fn with_credentials(gateway: &Gateway, admin: &str, count: u64) -> String {
-    let id = gateway.draft(admin, |_| {}).await;
-    let credentials: Vec<Value> =
-        (0..count).map(|n| json!({"label": format!("seat-{n}"), "key": key_of(1_000 + n).public().to_string()})).collect();
-    gateway.open_with_credentials(admin, &id, &credentials).await;
-    id
-}
-
 /// Below the connection limit per address.
 const CASTS_AT_ONCE: usize = 50;
 
 async fn votes(gateway: &Gateway, id: &str, numbers: std::ops::Range<u64>) {
     let casts = numbers.map(|n| async move {
-        let (status, answer) = gateway.vote(id, &key_of(1_000 + n), 1, marks(&[(n % 3) as u16])).await;
+        let (status, answer) = gateway.vote(id, &key_of(n), 1, marks(&[(n % 3) as u16])).await;
         assert!(status == 201 || status == 200, "{answer}");
     });
     futures_util::stream::iter(casts).buffer_unordered(CASTS_AT_ONCE).collect::<()>().await;
@@ -169,7 +154,7 @@ async fn votes(gateway: &Gateway, id: &str, numbers: std::ops::Range<u64>) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_client_goes_on_at_another_gateway_without_gap_or_repetition() {
     let (gateway, admin) = Gateway::with_admin().await;
-    let id = with_credentials(&gateway, &admin, 300).await;
+    let id = gateway.open_with_keys(&admin, 0..300).await;
     let board = format!("election:{id}:board");
     let (address, stop, server) = another(&gateway).await;
 
@@ -213,7 +198,7 @@ async fn a_client_goes_on_at_another_gateway_without_gap_or_repetition() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn who_has_missed_too_much_starts_anew() {
     let (gateway, admin) = Gateway::with_admin().await;
-    let id = with_credentials(&gateway, &admin, 1_101).await;
+    let id = gateway.open_with_keys(&admin, 0..1_101).await;
     let board = format!("election:{id}:board");
     let mut client = Client::hello(gateway.address, None, json!({})).await;
     let before = client.follow(&board).await["pos"].clone();
@@ -278,9 +263,7 @@ async fn sessions_end_their_sockets() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn who_does_not_renew_a_token_is_told_and_let_go() {
-    let clock = Arc::new(ManualClock::new("2026-11-01T08:00:00Z".parse().unwrap()));
-    let own = Arc::clone(&clock);
-    let gateway = Gateway::with(roomy(), |backend| backend.clock = own).await;
+    let (gateway, clock) = Gateway::at_time("2026-11-01T08:00:00Z").await;
     let token = gateway.login("alice").await;
     let mut client = Client::open(gateway.address, None).await.unwrap();
     client.say(json!({"t": "hello", "token": token})).await;
@@ -345,37 +328,23 @@ async fn the_door_is_narrow() {
     let limits = Limits { sockets_per_address: 2, ..roomy().limits };
     let allowed = vec!["https://vote.example.org".to_owned()];
     let gateway = Gateway::with(Config { limits, allowed_origins: allowed, ..roomy() }, |_| {}).await;
-    let refusal = |error: tokio_tungstenite::tungstenite::Error| match error {
-        tokio_tungstenite::tungstenite::Error::Http(response) => {
-            let body: Value = serde_json::from_slice(response.body().as_deref().unwrap_or_default()).unwrap_or_default();
-            (response.status().as_u16(), body)
-        }
+    let refusal = async |origin: Option<&str>| match Client::open(gateway.address, origin).await.err().unwrap() {
+        tokio_tungstenite::tungstenite::Error::Http(response) => response.status().as_u16(),
         other => panic!("{other}"),
     };
-    let error = Client::open(gateway.address, Some("https://elsewhere.example")).await.err().unwrap();
-    assert_eq!(refusal(error).0, 403);
+    assert_eq!(refusal(Some("https://elsewhere.example")).await, 403);
     let own = format!("http://{}", gateway.address);
     let first = Client::open(gateway.address, Some(&own)).await.unwrap();
     let mut second = Client::open(gateway.address, Some("https://vote.example.org")).await.unwrap();
-    let error = Client::open(gateway.address, None).await.err().unwrap();
-    assert_eq!(refusal(error).0, 429);
+    assert_eq!(refusal(None).await, 429);
 
     let silent = tokio::time::Instant::now();
     assert_eq!(second.next_or_close().await.unwrap_err().0, 4408, "no hello");
     assert!(silent.elapsed() >= Duration::from_secs(4));
     drop(first);
     // A slot is free again once the gateway notices the disconnect.
-    let again = async {
-        loop {
-            if let Ok(client) = Client::open(gateway.address, None).await {
-                return client;
-            }
-            tokio::task::yield_now().await;
-        }
-    };
-    tokio::time::timeout(PATIENCE, again).await.unwrap();
-    let (status, problem) = gateway.get("/ws", None).await;
-    assert_eq!((status, &problem["code"]), (400, &json!("not_a_websocket")));
+    eventually("a slot is free", async || Client::open(gateway.address, None).await.is_ok()).await;
+    expect_problem(400, "not_a_websocket", gateway.get("/ws", None).await);
     gateway.stop().await;
 }
 
@@ -383,22 +352,16 @@ async fn the_door_is_narrow() {
 async fn live_accounts_have_the_decimals_of_the_roll() {
     let (gateway, admin) = Gateway::with_admin().await;
     let id = gateway.draft(&admin, |new| new["results"] = "public".into()).await;
-    let upload = gateway.http.post(gateway.url(&format!("/elections/{id}/voters"))).bearer_auth(&admin);
-    let added = upload.header("content-type", "text/csv").body("email,weight\nalice@example.com,2.5\n").send().await.unwrap();
-    assert_eq!(added.status(), 200);
+    let roll = "email,weight\nalice@example.com,2.5\n";
+    expect_status(200, gateway.post_csv(&format!("/elections/{id}/voters"), &admin, roll).await);
     gateway.publish_and_open(&admin, &id).await;
     let results = format!("election:{id}:results");
     let mut client = Client::hello(gateway.address, None, json!({})).await;
     assert_eq!(client.follow(&results).await["data"]["accounts"][0]["decimals"], 1);
     gateway.certify(&id, &gateway.login("alice").await, &key_of(1)).await;
     vote(&gateway, &id, 1, 0).await;
-    let account = loop {
-        let tally = client.next_event(&results, "tally").await;
-        if tally["data"]["total_votes"] == 1 {
-            break tally["data"]["accounts"][0].clone();
-        }
-    };
-    assert_eq!(account["options"][0]["deciding"], "2.5");
+    let tally = client.next_event_where(&results, "tally", |data| data["total_votes"] == 1).await;
+    assert_eq!(tally["data"]["accounts"][0]["options"][0]["deciding"], "2.5");
     gateway.stop().await;
 }
 
@@ -441,17 +404,11 @@ async fn who_does_not_read_is_let_go_and_costs_the_others_nothing() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_network_tells_of_its_authorities_and_blocks() {
-    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::four_with_admin().await;
     let mut client = Client::hello(gateway.address, None, json!({})).await;
     let snapshot = client.follow("network").await;
     assert_eq!(snapshot["data"]["quorum"], 3);
-    let four = loop {
-        let status = client.next_event("network", "network").await;
-        if status["data"]["alive"] == 4 {
-            break status;
-        }
-    };
+    let four = client.next_event_where("network", "network", |data| data["alive"] == 4).await;
     let authorities = four["data"]["authorities"].as_array().unwrap();
     assert_eq!(authorities.len(), 4);
     assert!(authorities.iter().all(|authority| authority["health"] == "alive" && authority["height"].is_u64()), "{four}");
@@ -479,12 +436,7 @@ async fn the_network_tells_who_contradicted_itself() {
     let entry = Entry::Accuse(Accusation { chain, epoch, key: liar.public(), evidence });
     let status = gateway.network.submit(&entry, PATIENCE).await.unwrap();
     let EntryStatus::Final(position) = status else { panic!("{status:?}") };
-    let told = loop {
-        let status = client.next_event("network", "network").await;
-        if status["data"]["accused"] != json!([]) {
-            break status;
-        }
-    };
+    let told = client.next_event_where("network", "network", |data| data["accused"] != json!([])).await;
     let (height, entry) = (position.height.0, entry.to_bytes().hash().to_string());
     let accused = json!([{"name": "authority-2", "epoch": 0, "view": 1_000, "height": height, "entry": entry}]);
     assert_eq!(told["data"]["accused"], accused);
@@ -493,8 +445,7 @@ async fn the_network_tells_who_contradicted_itself() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_ballot_on_its_way_is_told_of_before_it_is_final() {
-    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::four_with_admin().await;
     let id = election(&gateway, &admin, |_| {}).await;
     let ballot = gateway.ballot(&id, &key_of(1), 1, marks(&[1])).await;
     let (hash, names) = (ballot.hash(), gateway.network.nodes().len());
@@ -529,12 +480,7 @@ async fn a_ballot_on_its_way_is_told_of_before_it_is_final() {
     assert!([201, 202].contains(&status), "{receipt}");
     let sides = [&named[..2], &named[2..]].map(|side| side.iter().cloned().collect::<BTreeSet<_>>());
     assert!(sides.contains(&agreed), "{agreed:?}");
-    loop {
-        let event = client.next_event(&channel, "progress").await;
-        if event["data"]["stage"] == "final" {
-            break;
-        }
-    }
+    client.next_event_where(&channel, "progress", |data| data["stage"] == "final").await;
     let after = Client::hello(gateway.address, None, json!({})).await.follow(&channel).await;
     assert_eq!(after["data"]["stage"], "final", "{after}");
     for wrong in ["ballot:", "ballot:abc"] {

@@ -163,9 +163,14 @@ impl Client {
 
     /// The next event of a type in a channel.
     pub(crate) async fn next_event(&mut self, channel: &str, kind: &str) -> Value {
+        self.next_event_where(channel, kind, |_| true).await
+    }
+
+    /// Like [`Self::next_event`], but it skips the events whose data is not wanted.
+    pub(crate) async fn next_event_where(&mut self, channel: &str, kind: &str, is_wanted: impl Fn(&Value) -> bool) -> Value {
         loop {
             let frame = self.next_of(channel).await;
-            if frame["type"] == kind {
+            if frame["type"] == kind && is_wanted(&frame["data"]) {
                 return frame;
             }
         }

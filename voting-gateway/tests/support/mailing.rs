@@ -37,6 +37,11 @@ pub(crate) async fn until<T>(what: &str, look: impl AsyncFn() -> Option<T>) -> T
     tokio::time::timeout(PATIENCE, found).await.expect(what)
 }
 
+/// Polls until a condition holds.
+pub(crate) async fn eventually(what: &str, holds: impl AsyncFn() -> bool) {
+    until(what, async || holds().await.then_some(())).await;
+}
+
 /// Fills in a file of `tests/bounces` as the answer to `mail`.
 pub(crate) fn answer(file: &str, mail: &ReceivedMail) -> String {
     let template = std::fs::read_to_string(format!("{}/tests/bounces/{file}.eml", env!("CARGO_MANIFEST_DIR"))).unwrap();

@@ -16,15 +16,17 @@ pub(crate) mod receiver;
 pub(crate) mod site;
 pub(crate) mod sitting;
 pub(crate) mod straggler;
+mod voters;
 
 use std::net::SocketAddr;
+use std::ops::Range;
 use std::sync::Arc;
 use std::time::Duration;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use reqwest::{Method, Response, StatusCode};
-use reqwest_middleware::{ClientBuilder, ClientWithMiddleware};
+use reqwest_middleware::{ClientBuilder, ClientWithMiddleware, RequestBuilder};
 use serde_json::{Value, json};
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::{TcpListener, TcpStream};
@@ -34,8 +36,9 @@ use voting_core::ballot::{Ballot, Selection, SignedBallot};
 use voting_core::codec::Canonical as _;
 use voting_core::crypto::SigningKey;
 use voting_core::ids::PartitionId;
+use voting_core::seams::ManualClock;
 use voting_core::state::ElectionState;
-use voting_core::testing::key;
+pub(crate) use voting_core::testing::key as key_of;
 use voting_gateway::mail::Post;
 use voting_gateway::{Backend, Config, GatewayState, Limits, Role, Server};
 
@@ -97,6 +100,20 @@ impl Gateway {
         let gateway = Self::start().await;
         let admin = gateway.login("admin").await;
         (gateway, admin)
+    }
+
+    /// Like [`Self::with_admin`], with four authorities.
+    pub(crate) async fn four_with_admin() -> (Self, String) {
+        let gateway = Self::with_four_authorities(roomy(), |_| {}).await;
+        let admin = gateway.login("admin").await;
+        (gateway, admin)
+    }
+
+    /// Starts a gateway whose clock stands at this time until the test advances it. The authorities keep their own clock.
+    pub(crate) async fn at_time(time: &str) -> (Self, Arc<ManualClock>) {
+        let clock = Arc::new(ManualClock::new(time.parse().unwrap()));
+        let gateway = Self::with(roomy(), |backend| backend.clock = Arc::clone(&clock) as _).await;
+        (gateway, clock)
     }
 
     pub(crate) async fn with(config: Config, change: impl FnOnce(&mut Backend)) -> Self {
@@ -231,14 +248,7 @@ impl Gateway {
         token: Option<&str>,
         body: Option<Value>,
     ) -> (u16, Value) {
-        let response = self.send_to(at, method, path, token, body).await;
-        let status = response.status();
-        let problem = status.is_client_error() || status.is_server_error();
-        if problem {
-            return (status.as_u16(), problem_of(response).await);
-        }
-        let text = response.text().await.unwrap();
-        (status.as_u16(), serde_json::from_str(&text).unwrap_or(Value::Null))
+        answer_of(self.send_to(at, method, path, token, body).await).await
     }
 
     pub(crate) async fn get(&self, path: &str, token: Option<&str>) -> (u16, Value) {
@@ -247,6 +257,15 @@ impl Gateway {
 
     pub(crate) async fn post(&self, path: &str, token: Option<&str>, body: Value) -> (u16, Value) {
         self.ask(Method::POST, path, token, Some(body)).await
+    }
+
+    /// Takes one of an election's steps that need no details, such as `open` or `close`.
+    pub(crate) async fn step(&self, id: &str, step: &str, token: &str) -> (u16, Value) {
+        self.post(&format!("/elections/{id}/{step}"), Some(token), json!({})).await
+    }
+
+    pub(crate) async fn post_csv(&self, path: &str, token: &str, csv: impl Into<reqwest::Body>) -> (u16, Value) {
+        answer_to(self.http.post(self.url(path)).bearer_auth(token).header("content-type", "text/csv").body(csv)).await
     }
 
     /// Sends a request that must succeed, and returns the answer. A null body is none.
@@ -292,8 +311,7 @@ impl Gateway {
     /// An election with alice and bob on its roll, opened by hand. Returns its id.
     pub(crate) async fn open(&self, admin: &str, change: impl FnOnce(&mut Value)) -> String {
         let id = self.announce(admin, change).await;
-        let (status, election) = self.post(&format!("/elections/{id}/open"), Some(admin), json!({})).await;
-        assert_eq!((status, election["phase"].as_str()), (200, Some("open")), "{election}");
+        assert_eq!(expect_status(200, self.step(&id, "open", admin).await)["phase"], "open");
         id
     }
 
@@ -306,9 +324,17 @@ impl Gateway {
         self.publish_and_open(admin, id).await;
     }
 
+    /// Opens an election whose voters have the keys with these numbers. Returns its id.
+    pub(crate) async fn open_with_keys(&self, admin: &str, numbers: Range<u64>) -> String {
+        let id = self.draft(admin, |_| {}).await;
+        let credentials: Vec<_> = numbers.map(|n| json!({"label": format!("seat-{n}"), "key": key_of(n).public()})).collect();
+        self.open_with_credentials(admin, &id, &credentials).await;
+        id
+    }
+
     pub(crate) async fn publish_and_open(&self, admin: &str, id: &str) {
         for step in ["publish", "open"] {
-            expect_status(200, self.post(&format!("/elections/{id}/{step}"), Some(admin), json!({})).await);
+            expect_status(200, self.step(id, step, admin).await);
         }
     }
 
@@ -317,8 +343,7 @@ impl Gateway {
         let voters = json!({"voters": [{"email": "alice@example.com"}, {"email": "bob@example.com", "weight": 2}]});
         let (status, added) = self.post(&format!("/elections/{id}/voters"), Some(admin), voters).await;
         assert_eq!((status, &added["total"]), (200, &json!(2)), "{added}");
-        let (status, election) = self.post(&format!("/elections/{id}/publish"), Some(admin), json!({})).await;
-        assert_eq!((status, election["phase"].as_str()), (200, Some("scheduled")), "{election}");
+        assert_eq!(expect_status(200, self.step(&id, "publish", admin).await)["phase"], "scheduled");
         id
     }
 
@@ -361,9 +386,13 @@ impl Gateway {
 
     /// Returns the numbers of voters who voted, of ballots and of certified voters. A refused request must not change them.
     pub(crate) fn counts(&self, id: &str) -> (u64, u64, u64) {
-        let state = self.network.replica().state();
-        let election = state.election(id.parse().unwrap()).unwrap();
+        let election = self.election(id);
         (election.voted(), election.ballots(), election.certified())
+    }
+
+    /// Returns the weight that each option of the first question has.
+    pub(crate) fn tally(&self, id: impl ToString) -> Vec<u64> {
+        self.election(id).tally().unwrap().0[0].options.clone()
     }
 
     /// Sends raw bytes, and reads until the server closes the connection.
@@ -372,6 +401,27 @@ impl Gateway {
         let _ = stream.write_all(bytes).await; // the server may refuse before it has read everything
         read_all(&mut stream).await
     }
+}
+
+/// Like [`Gateway::ask`], for a request with headers or a body of its own.
+pub(crate) async fn answer_to(request: RequestBuilder) -> (u16, Value) {
+    answer_of(request.send().await.unwrap()).await
+}
+
+async fn answer_of(response: Response) -> (u16, Value) {
+    let status = response.status().as_u16();
+    if status >= 400 {
+        return (status, problem_of(response).await);
+    }
+    let text = response.text().await.unwrap();
+    (status, serde_json::from_str(&text).unwrap_or(Value::Null))
+}
+
+/// Asserts the status and the code of a refusal, and returns the problem.
+#[track_caller]
+pub(crate) fn expect_problem(expected: u16, code: &str, (status, problem): (u16, Value)) -> Value {
+    assert_eq!((status, problem["code"].as_str()), (expected, Some(code)), "{problem}");
+    problem
 }
 
 /// Asserts the status of an answer, and returns its body.
@@ -442,9 +492,4 @@ pub(crate) fn new_election() -> Value {
 
 pub(crate) fn marks(places: &[u16]) -> Vec<Selection> {
     vec![Selection::Marks(places.to_vec())]
-}
-
-/// Returns a test voter's signing key.
-pub(crate) fn key_of(number: u64) -> SigningKey {
-    key(number)
 }
