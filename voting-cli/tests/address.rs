@@ -4,9 +4,7 @@ use crate::support::{Ended, Person, Stub};
 
 /// Runs a command with no address in the environment.
 fn run(person: &Person, args: &[&str]) -> Ended {
-    let output = person.command().env_remove("VOTING_URL").args(args).write_stdin("alicepass\n").output().unwrap();
-    let text = |bytes| String::from_utf8(bytes).unwrap();
-    Ended { code: output.status.code().unwrap(), stdout: text(output.stdout), stderr: text(output.stderr) }
+    Ended::of(person.command().env_remove("VOTING_URL").args(args).write_stdin("alicepass\n").output().unwrap())
 }
 
 #[test]

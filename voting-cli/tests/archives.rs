@@ -8,7 +8,7 @@ use crate::support::network::Network;
 #[test]
 fn a_finished_election_leaves_memory_and_stays_verifiable() {
     let network = Network::durable();
-    let (admin, alice) = (network.person("admin@example.com", "adminpass"), network.person("alice@example.com", "alicepass"));
+    let (admin, alice) = (network.person("admin"), network.person("alice"));
     let code = alice.json(&["vote", "Board election", "--choice", "1"])["code"].as_str().unwrap().to_owned();
     let id = alice.json(&["elections", "show", "Board election"])["id"].as_str().unwrap().to_owned();
     let url = network.url.clone();

@@ -52,8 +52,8 @@ const CASES: [Case; 4] = [
 #[test]
 fn a_server_and_a_bundle_say_alike_what_decided() {
     let network = Network::start();
-    let person = |name: &str| network.person(&format!("{name}@example.com"), &format!("{name}pass"));
-    let (admin, voters) = (person("admin"), ["alice", "bob", "carol"].map(person));
+    let admin = network.person("admin");
+    let voters = ["alice", "bob", "carol"].map(|name| network.person(name));
     for case in &CASES {
         hold(case, &admin, &voters);
         let result = admin.run(&["elections", "results", case.title]).exits(0).stdout;

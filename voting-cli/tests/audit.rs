@@ -5,7 +5,7 @@ use crate::support::network::Network;
 #[test]
 fn a_log_is_copied_goes_on_after_a_kill_and_a_change_is_found_out() {
     let network = Network::durable();
-    let admin = network.person("admin@example.com", "adminpass");
+    let admin = network.person("admin");
     let file = admin.path("log.jsonl");
     let copy = file.display().to_string();
     let create = ["elections", "create", "--title", "Audited", "--open", "--candidate", "Ada", "--candidate", "Bob"];
@@ -19,7 +19,7 @@ fn a_log_is_copied_goes_on_after_a_kill_and_a_change_is_found_out() {
 
     let network = network.kill_and_restart();
     admin.run(&["login", "--email", "admin@example.com"]).exits(2); // no password on standard input
-    let admin_again = network.person("admin@example.com", "adminpass");
+    let admin_again = network.person("admin");
     let second = admin_again.json(&["audit", "save", &copy]);
     assert!(second["lines"].as_u64() > first["lines"].as_u64(), "{second}");
     let head = older.display().to_string();
@@ -46,5 +46,5 @@ fn a_log_is_copied_goes_on_after_a_kill_and_a_change_is_found_out() {
     let ended = admin_again.run(&["dev", "--port", "0", "--data", &data]).exits(1);
     assert!(ended.stderr.contains("cannot append to the audit log") && ended.stderr.contains("audit.jsonl"), "{ended:?}");
     std::fs::write(&log, text).unwrap();
-    drop(stopped.restart());
+    drop(stopped.start());
 }

@@ -70,7 +70,7 @@ fn a_store_that_lost_all_accounts_is_restored_while_the_network_runs() {
     let network = Deployment::start(voting(), 4, 1);
     let (url, config) = (network.urls()[0].clone(), network.config(Part::Gateway(0)));
     let config = text(&config);
-    let admin = person(&network, 0, "admin@example.com", "adminpass");
+    let admin = person(&network, 0, "admin");
     let draft = draft(&admin, 120);
     let before = roll(&url, &draft);
     assert_eq!(before["voters"].as_array().unwrap().len(), 120);
@@ -121,9 +121,9 @@ fn a_store_that_lost_all_accounts_is_restored_while_the_network_runs() {
     assert_eq!(numbers(&admin.run(&restore).exits(0)), [0, records, 0, 0], "a second restore finds everything there");
     assert_eq!(admin.run(&restore).json()["counts_corrected"], 0);
 
-    alice_votes(&person(&network, 0, "alice@example.com", "alicepass"));
+    alice_votes(&person(&network, 0, "alice"));
     assert_eq!(roll(&url, &draft), before);
-    let admin = person(&network, 0, "admin@example.com", "adminpass");
+    let admin = person(&network, 0, "admin");
     admin.run(&["elections", "publish", &draft]).exits(0);
     let shown = admin.json(&["elections", "show", &draft]);
     assert_eq!(shown["roll_size"], 120, "the count of the roll is that of its voters: {shown}");
@@ -139,7 +139,7 @@ fn a_new_network_backs_up_each_announcement_and_one_without_backups_is_warned() 
     let parts = [Part::Gateway(0), Part::Gateway(1)];
     let paths = parts.map(|part| network.config(part));
     let config = text(&paths[0]);
-    let admin = person(&network, 1, "admin@example.com", "adminpass");
+    let admin = person(&network, 1, "admin");
     let id = draft(&admin, 7);
     // On a busy machine, the backup can take longer than an announcement waits.
     if admin.run(&["elections", "announce", &id]).exits(0).stderr.contains("no backup") {
@@ -189,7 +189,7 @@ fn a_new_network_backs_up_each_announcement_and_one_without_backups_is_warned() 
 #[test]
 fn the_store_of_a_network_in_one_process_is_restored_when_it_does_not_run() {
     let network = Network::durable();
-    let alice = network.person("alice@example.com", "alicepass");
+    let alice = network.person("alice");
     let file = alice.path("accounts.backup");
     let data = network.data();
     let create = ["backup", "create", "--data", text(&data), "-o", text(&file), "--output", "json"];
@@ -217,6 +217,6 @@ fn the_store_of_a_network_in_one_process_is_restored_when_it_does_not_run() {
     assert!(refused.stderr.contains("line 1 names the network"), "{}", refused.stderr);
     alice.run(&["backup", "restore", text(&file), "--data", "/nowhere"]).exits(2);
 
-    let network = stopped.restart();
-    alice_votes(&network.person("alice@example.com", "alicepass"));
+    let network = stopped.start();
+    alice_votes(&network.person("alice"));
 }

@@ -4,11 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use serde_json::Value;
-use voting_cluster::EmbeddedConfig;
-use voting_cluster::clock::SystemClock;
-use voting_cluster::embedded::Identity;
-use voting_core::Digest;
-use voting_core::board::{BoardTree, Checkpoint, SignedCheckpoint, TileId, tiles_of};
+use voting_core::board::{BoardTree, Checkpoint, SignedCheckpoint, tiles_of};
 
 use crate::support::network::Network;
 use crate::support::rollback::Snapshot;
@@ -28,7 +24,7 @@ impl Board {
     }
 
     fn open_at(network: Network) -> Self {
-        let admin = network.person("admin@example.com", "adminpass");
+        let admin = network.person("admin");
         let id = admin.draft("Seen", &["--open", "--results", "voters"]);
         let roll = "email,name\nalice@example.com,Alice\nbob@example.com,Bob\ncarol@example.com,Carol\n";
         admin.with_stdin(roll, &["voters", "import", "-", "--election", &id]).exits(0);
@@ -38,7 +34,7 @@ impl Board {
     }
 
     fn vote(&self, name: &str) -> Person {
-        let person = self.network.person(&format!("{name}@example.com"), &format!("{name}pass"));
+        let person = self.network.person(name);
         person.run(&["vote", &self.id, "--choice", "Ada"]).exits(0);
         person
     }
@@ -47,14 +43,23 @@ impl Board {
         person.json(&["board", "copy", &self.id, text(dir)])
     }
 
-    /// A checkpoint of another history, signed by a quorum whose keys the test has.
-    fn forged(&self, size: u64, root: Digest) -> String {
-        let identity = Identity::load_or_found(&self.network.data(), &EmbeddedConfig::default(), &SystemClock::new()).unwrap();
+    /// Writes a copy of another history with this many ballots, signed by a quorum whose keys the test has.
+    fn forge(&self, dir: &Path, size: u64) {
+        let mut tree = BoardTree::new();
+        for number in 0..size {
+            tree.push(format!("another ballot {number}").as_bytes());
+        }
+        for id in tiles_of(size).filter(|id| id.to_string().starts_with("tile/0")) {
+            let path = dir.join(id.to_string());
+            fs::create_dir_all(path.parent().unwrap()).unwrap();
+            fs::write(path, tree.tile(id).unwrap()).unwrap();
+        }
+        let identity = self.network.identity();
         let chain = identity.genesis.chain_id(voting_core::PartitionId(0));
-        let checkpoint = Checkpoint { origin: format!("voting/{chain}/{}", self.id), size, root };
+        let checkpoint = Checkpoint { origin: format!("voting/{chain}/{}", self.id), size, root: tree.root() };
         let mut signed = SignedCheckpoint::unsigned(checkpoint);
         identity.authorities.iter().take(3).for_each(|key| signed.sign(key).unwrap());
-        signed.to_string()
+        fs::write(dir.join("checkpoint"), signed.to_string()).unwrap();
     }
 }
 
@@ -74,12 +79,11 @@ fn a_copy_grows_with_the_board_and_holds_without_a_server() {
     board.vote("carol");
     let grown = board.copy(&board.observer, &dir);
     assert_eq!((&grown["size"], &grown["extends"], grown["signers"].as_array().unwrap().len() >= 3), (&3.into(), &2.into(), true));
-    board.network.person("admin@example.com", "adminpass").run(&["elections", "close", &board.id]).exits(0);
+    board.network.person("admin").run(&["elections", "close", &board.id]).exits(0);
     assert_eq!(board.copy(&board.observer, &dir)["ballots"], true, "the result is published");
 
     let genesis = board.observer.path("genesis.bin");
-    let identity = Identity::load_or_found(&board.network.data(), &EmbeddedConfig::default(), &SystemClock::new()).unwrap();
-    fs::write(&genesis, voting_core::Canonical::to_canonical(&identity.genesis)).unwrap();
+    fs::write(&genesis, voting_core::Canonical::to_canonical(&board.network.identity().genesis)).unwrap();
     drop(board.network);
     let verify = ["board", "verify", text(&dir), "--output", "json"];
     let held = board.observer.run(&verify).exits(0).json();
@@ -124,11 +128,7 @@ fn authorities_that_sign_two_histories_are_found_out() {
     board.copy(&board.observer, &dir);
 
     // Forge a history with a different first ballot, as if a quorum had replaced it since.
-    let mut other = BoardTree::new();
-    other.push(b"another ballot");
-    let tile: TileId = "tile/0/000.p/1".parse().unwrap();
-    fs::write(dir.join("checkpoint"), board.forged(1, other.root())).unwrap();
-    fs::write(dir.join(tile.to_string()), other.tile(tile).unwrap()).unwrap();
+    board.forge(&dir, 1);
     board.vote("bob");
     let found = board.observer.run(&["board", "copy", &board.id, text(&dir), "--output", "json"]).exits(5);
     assert_eq!(found.error_code(), "history_changed", "{found:?}");
@@ -141,14 +141,7 @@ fn authorities_that_sign_two_histories_are_found_out() {
 
     // A copy that is longer than the current board is also a conflict.
     let longer = board.observer.path("longer");
-    let mut tree = BoardTree::new();
-    (0..5).for_each(|n| _ = tree.push(format!("ballot {n}").as_bytes()));
-    for id in tiles_of(5).filter(|id| id.to_string().starts_with("tile/0")) {
-        let path = longer.join(id.to_string());
-        fs::create_dir_all(path.parent().unwrap()).unwrap();
-        fs::write(path, tree.tile(id).unwrap()).unwrap();
-    }
-    fs::write(longer.join("checkpoint"), board.forged(5, tree.root())).unwrap();
+    board.forge(&longer, 5);
     let found = board.observer.run(&["board", "copy", &board.id, text(&longer), "--output", "json"]).exits(5);
     assert_eq!(found.error_code(), "history_changed", "{found:?}");
 }
@@ -217,7 +210,7 @@ impl Witness {
 #[test]
 fn a_witness_cosigns_what_only_grew_and_readers_ask_for_it() {
     let witness = Witness::new();
-    let board = Board::open_at(Network::witnessed(&witness.key));
+    let board = Board::open_at(Network::durable_with(&["--witness", &witness.key]));
     let dir = board.observer.path("board");
     let copy = ["board", "copy", &board.id, text(&dir), "--witness", &witness.key, "--output", "json"];
     assert_eq!(board.observer.run(&copy).exits(3).error_code(), "not_witnessed");
@@ -257,16 +250,11 @@ fn a_witness_cosigns_what_only_grew_and_readers_ask_for_it() {
 #[test]
 fn a_witness_that_remembers_another_history_cosigns_nothing() {
     let witness = Witness::new();
-    let board = Board::open_at(Network::witnessed(&witness.key));
+    let board = Board::open_at(Network::durable_with(&["--witness", &witness.key]));
     board.vote("alice");
     let remembered = witness.dir().join(&board.id);
-    let mut tree = BoardTree::new();
-    tree.push(b"the ballot that was there before");
-    let tile: TileId = "tile/0/000.p/1".parse().unwrap();
-    fs::create_dir_all(remembered.join("tile/0/000.p")).unwrap();
-    fs::write(remembered.join(tile.to_string()), tree.tile(tile).unwrap()).unwrap();
-    let before = board.forged(1, tree.root());
-    fs::write(remembered.join("checkpoint"), &before).unwrap();
+    board.forge(&remembered, 1);
+    let before = fs::read_to_string(remembered.join("checkpoint")).unwrap();
     let refused = witness.looks(&board, &board.id).exits(5);
     assert!(refused.stderr.contains("history_changed") && refused.stderr.contains("is not cosigned"), "{refused:?}");
     assert_eq!(fs::read_to_string(remembered.join("checkpoint")).unwrap(), before, "it does not forget");
@@ -287,7 +275,7 @@ fn move_aside_as_told(refused: &Ended) -> PathBuf {
 #[test]
 fn a_restore_is_refused_and_explained_until_the_old_copy_is_moved_aside() {
     let witness = Witness::new();
-    let mut board = Board::open_at(Network::witnessed(&witness.key));
+    let mut board = Board::open_at(Network::durable_with(&["--witness", &witness.key]));
     board.vote("alice");
     let (early, dir) = (board.observer.path("early"), board.observer.path("board"));
     board.copy(&board.observer, &early);
@@ -315,17 +303,13 @@ fn a_restore_is_refused_and_explained_until_the_old_copy_is_moved_aside() {
     board.observer.run(&["board", "copy", &board.id, text(&dir), "--witness", &witness.key]).exits(0);
 
     // The same restore does not explain what changes after it.
-    let mut other = BoardTree::new();
-    other.push(b"another ballot");
-    let tile: TileId = "tile/0/000.p/1".parse().unwrap();
-    fs::write(dir.join("checkpoint"), board.forged(1, other.root())).unwrap();
-    fs::write(dir.join(tile.to_string()), other.tile(tile).unwrap()).unwrap();
+    board.forge(&dir, 1);
     let unexplained = copy(&dir).exits(5).says("together they prove it");
     assert!(!unexplained.stderr.contains("restored"), "{unexplained:?}");
 
     // Bob's receipt is from the lost part, and Carol's ballot has taken its place.
-    let (admin, bundle) = (board.network.person("admin@example.com", "adminpass"), bob.path("bundle"));
-    let carol = board.network.person("carol@example.com", "carolpass");
+    let (admin, bundle) = (board.network.person("admin"), bob.path("bundle"));
+    let carol = board.network.person("carol");
     carol.run(&["export", &board.id, "-o", text(&bundle)]).exits(0);
     let lost = bob.run(&["verify", text(&bundle), "--output", "json"]).exits(5).says("vote again while the election is open");
     assert_eq!(
@@ -359,8 +343,7 @@ fn a_voter_saves_a_proof_that_holds_without_a_server() {
     assert!(unknown.stderr.contains("no receipt for"), "{unknown:?}");
 
     let genesis = board.observer.path("genesis.bin");
-    let identity = Identity::load_or_found(&board.network.data(), &EmbeddedConfig::default(), &SystemClock::new()).unwrap();
-    fs::write(&genesis, voting_core::Canonical::to_canonical(&identity.genesis)).unwrap();
+    fs::write(&genesis, voting_core::Canonical::to_canonical(&board.network.identity().genesis)).unwrap();
     drop(board.network);
     let verify = ["receipt", "verify", text(&proof), "--output", "json"];
     assert_eq!(alice.run(&verify).exits(0).json(), saved);

@@ -78,8 +78,7 @@ fn edited_additions_are_refused(admin: &Person, file: &str) {
 #[test]
 fn a_running_network_adds_chains_and_changes_its_authorities_through_a_crash() {
     let mut network = Deployment::start_with(voting(), 4, 1, &["--messages", "redis"]);
-    let [admin, alice, bob, carol] =
-        ["admin", "alice", "bob", "carol"].map(|name| person(&network, 0, &format!("{name}@example.com"), &format!("{name}pass")));
+    let [admin, alice, bob, carol] = ["admin", "alice", "bob", "carol"].map(|name| person(&network, 0, name));
     let few = approved(&admin, &network, &["--chains", "2"], &[0, 1]);
     admin.run(&["cluster", "change", "submit", &few]).exits(3).says("2 authorities approve").says("cluster change approve");
 
@@ -142,8 +141,7 @@ fn a_chain_runs_in_processes_of_its_own_and_survives_a_lost_disk() {
     let start = |number: usize| start_part(voting(), "node", &configs[number], &[]);
     let log = |number: usize| std::fs::read_to_string(configs[number].with_extension("log")).unwrap();
     let mut side: Vec<Process> = (0..4).map(start).collect();
-    let [admin, alice, bob] =
-        ["admin", "alice", "bob"].map(|name| person(&network, 0, &format!("{name}@example.com"), &format!("{name}pass")));
+    let [admin, alice, bob] = ["admin", "alice", "bob"].map(|name| person(&network, 0, name));
     admin.run(&["cluster", "change", "submit", &approved(&admin, &network, &["--chains", "2"], &[0, 1, 2])]).exits(0);
     until_all_work(&network, 2, 0, 4);
     let election = open_on(1, &admin);
@@ -195,13 +193,13 @@ fn a_chain_runs_in_processes_of_its_own_and_survives_a_lost_disk() {
 
 #[test]
 fn one_server_keeps_its_chains_when_it_moves_to_several_machines() {
-    let one = Network::on_chains(3);
+    let one = Network::durable_with(&["--chains", "3"]);
     let elections = http::get(&one.url, "/elections").unwrap().json();
     let ids = elections.as_array().unwrap().iter().map(|election| election["id"].as_str().unwrap());
     let mut used: Vec<_> = ids.map(|id| PartitionId::of_election(id.parse().unwrap()).0).collect();
     used.sort_unstable();
     assert_eq!(used, [0, 0, 1, 2]);
-    let alice = one.person("alice@example.com", "alicepass");
+    let alice = one.person("alice");
     alice.run(&["vote", "Bicycle shed (sealed)", "--blank", "--yes"]).exits(0);
     let (data, backup) = (one.data(), alice.path("accounts.backup"));
     let stopped = one.stopped();
@@ -210,7 +208,7 @@ fn one_server_keeps_its_chains_when_it_moves_to_several_machines() {
     let many = Deployment::start_moved_with(voting(), &data, 1, &["--messages", "redis"]);
     alice.run(&["backup", "restore", text(&backup), "--config", text(&many.config(Part::Gateway(0))), "--yes"]).exits(0);
     until_all_work(&many, 3, 0, 4);
-    let bob = person(&many, 0, "bob@example.com", "bobpass");
+    let bob = person(&many, 0, "bob");
     bob.run(&["vote", "Bicycle shed (sealed)", "--blank", "--yes"]).exits(0);
     assert_eq!(bob.json(&["elections", "show", "Bicycle shed (sealed)"])["voted"], 2);
     drop(stopped); // also deletes its folder

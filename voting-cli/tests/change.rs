@@ -41,9 +41,9 @@ fn vote(person: &Person, election: &str, choice: &str) {
 fn operators_add_an_authority_and_remove_another_while_people_vote() {
     // Messages go through Redis, where a newcomer needs no address.
     let mut network = Deployment::start_with(voting(), 4, 2, &["--messages", "redis"]);
-    let admin = person(&network, 0, "admin@example.com", "adminpass");
-    let alice = person(&network, 0, "alice@example.com", "alicepass");
-    let bob = person(&network, 1, "bob@example.com", "bobpass");
+    let admin = person(&network, 0, "admin");
+    let alice = person(&network, 0, "alice");
+    let bob = person(&network, 1, "bob");
     let election = evening(&alice);
     vote(&alice, &election, "Tuesday");
 
@@ -98,7 +98,7 @@ fn operators_add_an_authority_and_remove_another_while_people_vote() {
     admin.run(&["cluster", "change", "submit", &leave]).exits(0);
     network.kill(Part::Authority(0));
     network.kill(Part::Authority(1));
-    let carol = person(&network, 1, "carol@example.com", "carolpass");
+    let carol = person(&network, 1, "carol");
     vote(&carol, &election, "Tuesday");
     network.restart(Part::Authority(1));
 
@@ -130,7 +130,7 @@ fn an_authority_whose_disk_is_lost_comes_back() {
     let mut network = Deployment::start(voting(), 4, 1);
     let marker = |number: usize| network.folder().join(format!("data/authority-{number}/first-start"));
     assert!((0..4).all(|number| !marker(number).exists()), "a first start is the first once");
-    let alice = person(&network, 0, "alice@example.com", "alicepass");
+    let alice = person(&network, 0, "alice");
     let election = evening(&alice);
     vote(&alice, &election, "Tuesday");
     let data = network.folder().join("data/authority-2");
@@ -143,7 +143,7 @@ fn an_authority_whose_disk_is_lost_comes_back() {
     network.until("it to vote again", |network| network.log(Part::Authority(2)).contains("this authority votes again"));
     // Its vote is needed from now on.
     network.kill(Part::Authority(0));
-    let bob = person(&network, 0, "bob@example.com", "bobpass");
+    let bob = person(&network, 0, "bob");
     vote(&bob, &election, "Thursday");
 }
 
@@ -158,7 +158,7 @@ fn reconfigure(network: &mut Deployment, part: Part, change: impl Fn(String) -> 
 #[test]
 fn authorities_whose_keys_are_lost_or_known_get_others() {
     let mut network = Deployment::start(voting(), 4, 1);
-    let admin = person(&network, 0, "admin@example.com", "adminpass");
+    let admin = person(&network, 0, "admin");
     let [for_known, for_lost] = ["next", "authority-3"].map(|name| {
         let file = key_file(&network, name);
         let _ = std::fs::remove_file(&file); // lose the key
@@ -167,13 +167,13 @@ fn authorities_whose_keys_are_lost_or_known_get_others() {
     reconfigure(&mut network, Part::Authority(3), |settings| format!("name = \"authority-3\"\n{settings}"));
     reconfigure(&mut network, Part::Authority(2), |settings| format!("next_key = \"keys/next.key\"\n{settings}"));
     let election = evening(&admin);
-    vote(&person(&network, 0, "alice@example.com", "alicepass"), &election, "Tuesday");
+    vote(&person(&network, 0, "alice"), &election, "Tuesday");
 
     let file = admin.path("change.json").display().to_string();
     let words = ["--rekey", &format!("authority-2={for_known}"), "--rekey", &format!("authority-3={for_lost}")];
     approved(&admin, &network, &file, &words, &[0, 1, 2]);
     admin.run(&["cluster", "change", "submit", &file]).exits(0);
-    vote(&person(&network, 0, "bob@example.com", "bobpass"), &election, "Tuesday");
+    vote(&person(&network, 0, "bob"), &election, "Tuesday");
 
     std::fs::rename(key_file(&network, "next"), key_file(&network, "authority-2")).unwrap();
     for part in (0..4).map(Part::Authority).chain([Part::Gateway(0)]) {
@@ -184,6 +184,6 @@ fn authorities_whose_keys_are_lost_or_known_get_others() {
     }
     // Both new keys are needed from now on.
     network.kill(Part::Authority(0));
-    vote(&person(&network, 0, "carol@example.com", "carolpass"), &election, "Thursday");
+    vote(&person(&network, 0, "carol"), &election, "Thursday");
     assert_eq!(finished(&admin, &election), 3);
 }

@@ -4,7 +4,7 @@ use serde_json::Value;
 use voting_core::Canonical as _;
 
 use crate::support;
-use crate::support::{Person, Stub, bundle, nobody};
+use crate::support::{Ended, Person, Stub, bundle, nobody};
 
 const COMMANDS: &[&[&str]] = &[
     &["backup", "drill"],
@@ -127,12 +127,11 @@ fn certification_authorities_are_needed_for_https_only() {
     let without = |url: &str| {
         let mut command = person.command();
         command.env("SSL_CERT_FILE", "/nonexistent").env("SSL_CERT_DIR", "/nonexistent");
-        let output = command.args(["elections", "list", "--url", url]).output().unwrap();
-        (output.status.code().unwrap(), String::from_utf8(output.stderr).unwrap())
+        Ended::of(command.args(["elections", "list", "--url", url]).output().unwrap())
     };
-    assert_eq!(without(&nobody()).0, 4);
-    let (code, stderr) = without(&nobody().replace("http", "https"));
-    assert!(code == 1 && stderr.contains("ca-certificates"), "{stderr}");
+    without(&nobody()).exits(4);
+    let refused = without(&nobody().replace("http", "https")).exits(1);
+    assert!(refused.stderr.contains("ca-certificates"), "{refused:?}");
 }
 
 #[test]

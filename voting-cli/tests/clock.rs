@@ -56,7 +56,7 @@ fn an_election_runs_on_machines_whose_clocks_are_minutes_apart() {
         network.log(Part::Authority(1)).contains("the clock was not stepped: no quorum agrees on a time to be set to")
     });
 
-    let admin = person(&network, 0, "admin@example.com", "adminpass");
+    let admin = person(&network, 0, "admin");
     // The doctor reports the wrong clocks, both through a gateway and on an authority's machine.
     for args in [&[][..], &["--config", network.config(Part::Authority(0)).to_str().unwrap()]] {
         network.until("the doctor to name the wrong clocks", |_| {

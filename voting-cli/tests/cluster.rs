@@ -61,7 +61,7 @@ fn coordinator_leads(network: &Deployment) -> bool {
 
 fn one_round(network: &mut Deployment, schedule: &Schedule, all: &mut Notes) {
     let ballots = BALLOTS.to_string();
-    let admins = [0, 1].map(|gateway| person(network, gateway, "admin@example.com", "adminpass"));
+    let admins = [0, 1].map(|gateway| person(network, gateway, "admin"));
     let files = [0, 1].map(|n: usize| {
         let file = admins[n].path("ward.blt").display().to_string();
         let seed = (2 * schedule.seed() + n as u64).to_string();
@@ -146,8 +146,7 @@ fn sign(person: &Person, election: &str) -> Signed {
 
 /// The voters of the demonstration, signed in at the first gateway.
 fn voters(network: &Deployment) -> [Person; 3] {
-    [("alice", "alicepass"), ("bob", "bobpass"), ("carol", "carolpass")]
-        .map(|(name, password)| person(network, 0, &format!("{name}@example.com"), password))
+    ["alice", "bob", "carol"].map(|name| person(network, 0, name))
 }
 
 /// The elections of the demonstration.

@@ -79,7 +79,7 @@ fn recipients(taken: &[ReceivedMail]) -> BTreeMap<&str, usize> {
 #[test]
 fn everybody_gets_the_link_with_their_key_once_and_votes_with_it() {
     let network = Network::start();
-    let admin = network.person("admin@example.com", "adminpass");
+    let admin = network.person("admin");
     let server = MailServer::with(voting_gateway::mail::Security::Starttls, |address, before| match address {
         "gone@example.org" => Treatment::Refuse,
         "busy@example.org" if before == 0 => Treatment::Defer,
@@ -158,7 +158,7 @@ fn everybody_gets_the_link_with_their_key_once_and_votes_with_it() {
 #[test]
 fn no_key_goes_out_unless_the_ledger_shows_that_the_roll_has_no_others() {
     let (network, server) = (Network::start(), MailServer::start());
-    let admin = network.person("admin@example.com", "adminpass");
+    let admin = network.person("admin");
     let authority = Authority::new(&network, &server, "17;Eve;eve@example.org\n18;Fay;fay@example.org\n");
     let extra = admin.path("extra").display().to_string();
     admin.run(&["voters", "credentials", "--file", &admin.write("extra.txt", "office\n"), "-o", &extra]).exits(0);
@@ -200,8 +200,7 @@ fn no_key_goes_out_unless_the_ledger_shows_that_the_roll_has_no_others() {
 #[test]
 fn a_program_registers_and_sends_keys_with_a_token() {
     let (network, server) = (Network::start(), MailServer::start());
-    let created =
-        network.person("admin@example.com", "adminpass").json(&["tokens", "create", "Keys", "--scope", "drafts,rolls,run"]);
+    let created = network.person("admin").json(&["tokens", "create", "Keys", "--scope", "drafts,rolls,run"]);
     let program = Person::at(&network.url).with_env("VOTING_TOKEN", created["token"].as_str().unwrap());
     let authority = Authority::new(&network, &server, "17;Eve;eve@example.org\n");
     let id = authority.open(&program);
@@ -218,7 +217,7 @@ fn killed_at_any_moment_only_the_mail_under_way_comes_twice() {
     const VOTERS: usize = 120;
     const KILLS: usize = 3;
     let network = Network::start();
-    let admin = network.person("admin@example.com", "adminpass");
+    let admin = network.person("admin");
     let server = MailServer::start();
     let mut list = "email\n".to_owned();
     for number in 0..VOTERS {
@@ -252,7 +251,7 @@ fn sending_waits_out_a_providers_limit_and_keeps_its_own_across_runs() {
         is_refused.then(|| "550 5.4.5 Daily user sending limit exceeded.".to_owned())
     });
     let authority = Authority::new(&network, &server, "email\nann@example.org\nben@example.org\ncy@example.org\n");
-    let id = authority.open(&network.person("admin@example.com", "adminpass"));
+    let id = authority.open(&network.person("admin"));
     let ended = authority.send(&id, &[]).exits(0);
     assert!(ended.stderr.contains("sending limit is reached: 550 5.4.5"), "{}", ended.stderr);
     assert_eq!((ended.json()["sent"].as_u64(), server.taken().len()), (Some(3), 3));

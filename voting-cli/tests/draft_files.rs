@@ -22,8 +22,7 @@ fn edit(path: &str, from: &str, to: &str) {
 
 #[test]
 fn the_manuals_example_is_applied_edited_and_becomes_a_template() {
-    let (_network, office) = club();
-    let admin = &office.admin;
+    let (_network, admin) = club();
     let apply = |file: &str| admin.run(&["elections", "apply", file]);
     let file = admin.write("board.toml", example());
     let created = admin.json(&["elections", "apply", &file]);
@@ -79,8 +78,7 @@ fn the_manuals_example_is_applied_edited_and_becomes_a_template() {
 
 #[test]
 fn a_copy_through_a_file_loses_nothing() {
-    let (_network, office) = club();
-    let admin = &office.admin;
+    let (_network, admin) = club();
     admin.write("ada.png", PHOTO);
     admin.write("ada.txt", "I row.");
     admin.write("plan.pdf", "%PDF-1.4\n%%EOF\n");

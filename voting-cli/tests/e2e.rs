@@ -9,7 +9,7 @@ use crate::support::{Person, nobody};
 #[test]
 fn an_election_from_its_draft_to_a_verified_bundle() {
     let network = Network::start();
-    let admin = network.person("admin@example.com", "adminpass");
+    let admin = network.person("admin");
     let create = ["elections", "create", "--title", "Board 2030", "--open", "--results", "voters"];
     let draft = admin.json(&[&create[..], &["--candidate", "Ada", "--candidate", "Bob"]].concat());
     assert_eq!(draft["phase"], "draft");
@@ -22,7 +22,7 @@ fn an_election_from_its_draft_to_a_verified_bundle() {
     let bad = admin.with_stdin("email,weight\nnobody,0\n", &import).exits(3);
     assert!(bad.stderr.contains("line 2"), "{bad:?}");
 
-    let alice = network.person("alice@example.com", "alicepass");
+    let alice = network.person("alice");
     assert!(!alice.json(&["elections", "list"]).to_string().contains(id), "drafts are nobody's business");
     assert_eq!(admin.json(&["elections", "publish", id])["phase"], "scheduled");
     let early = alice.run(&["vote", id, "--choice", "Ada"]).exits(3);
@@ -33,10 +33,10 @@ fn an_election_from_its_draft_to_a_verified_bundle() {
     assert_eq!((&vote["new"], vote["signers"].as_array().unwrap().len() >= 3), (&Value::Bool(true), true));
     assert_eq!(alice.json(&["vote", "Board 2030", "--choice", "Ada"])["new"], false);
     assert!(alice.run(&["vote", id, "--choice", "Bob"]).exits(3).stderr.contains("the first ballot counts"));
-    let bob = network.person("bob@example.com", "bobpass");
+    let bob = network.person("bob");
     assert!(bob.run(&["elections", "results", id]).exits(3).stderr.contains("results_hidden"));
     bob.json(&["vote", id, "--blank"]);
-    network.person("carol@example.com", "carolpass").json(&["vote", id, "--choice", "2"]);
+    network.person("carol").json(&["vote", id, "--choice", "2"]);
     assert_eq!(alice.json(&["elections", "results", id])["final"], false);
 
     assert_eq!(admin.json(&["elections", "close", id])["phase"], "published");
@@ -48,7 +48,7 @@ fn an_election_from_its_draft_to_a_verified_bundle() {
         .map(|o| (o["name"].as_str().unwrap(), o["votes"].as_u64().unwrap(), o["elected"].as_bool().unwrap()))
         .collect();
     assert_eq!(votes, [("Bob", 3, true), ("Ada", 1, false)]);
-    assert!(network.person("bob@example.com", "bobpass").run(&["vote", id, "--choice", "Ada"]).exits(3).stderr.contains("closed"));
+    assert!(network.person("bob").run(&["vote", id, "--choice", "Ada"]).exits(3).stderr.contains("closed"));
 
     let bundle = admin.path("board.bundle").display().to_string();
     admin.json(&["export", id, "-o", &bundle]);
@@ -67,7 +67,7 @@ fn an_election_from_its_draft_to_a_verified_bundle() {
 #[test]
 fn the_doctor_finds_a_healthy_network() {
     let network = Network::start();
-    let person = network.person("alice@example.com", "alicepass");
+    let person = network.person("alice");
     person.json(&["trust", "--genesis", &network.genesis]);
     let findings = person.json(&["doctor"]);
     assert!(findings.as_array().unwrap().iter().all(|finding| finding["ok"] == true), "{findings:#}");
@@ -78,13 +78,13 @@ fn the_doctor_finds_a_healthy_network() {
 #[test]
 fn a_cancelled_election_says_why() {
     let network = Network::start();
-    let admin = network.person("admin@example.com", "adminpass");
+    let admin = network.person("admin");
     let id = admin.json(&["elections", "create", "--title", "Doomed", "--open", "--candidate", "Ada"])["id"]
         .as_str()
         .unwrap()
         .to_owned();
     admin.run(&["elections", "publish", &id]).exits(3); // nobody is on the roll
-    let alice = network.person("alice@example.com", "alicepass");
+    let alice = network.person("alice");
     assert!(alice.run(&["elections", "cancel", &id, "--reason", "no"]).exits(3).stderr.contains("voting whoami"));
     let cancelled = admin.json(&["elections", "cancel", &id, "--reason", "The candidate withdrew."]);
     assert_eq!((&cancelled["phase"], &cancelled["cancel_reason"]), (&"cancelled".into(), &"The candidate withdrew.".into()));
@@ -93,7 +93,7 @@ fn a_cancelled_election_says_why() {
 #[test]
 fn a_network_that_was_killed_goes_on_with_every_vote_and_session() {
     let network = Network::durable();
-    let (alice, bob) = (network.person("alice@example.com", "alicepass"), network.person("bob@example.com", "bobpass"));
+    let (alice, bob) = (network.person("alice"), network.person("bob"));
     let vote = alice.json(&["vote", "Board election", "--choice", "1"]);
     let genesis = network.genesis.clone();
     let network = network.kill_and_restart();
@@ -116,7 +116,7 @@ const BALLOTS: &str =
 #[test]
 fn an_import_survives_the_death_of_the_network_and_its_own() {
     let network = Network::durable();
-    let admin = network.person("admin@example.com", "adminpass");
+    let admin = network.person("admin");
     let file = admin.write("board.blt", BALLOTS);
 
     let mut import = Running::start(&admin, &["import", &file, "--concurrency", "16"]);
@@ -145,7 +145,7 @@ fn an_import_survives_the_death_of_the_network_and_its_own() {
 #[test]
 fn an_import_can_be_done_anew_and_in_part() {
     let network = Network::start();
-    let admin = network.person("admin@example.com", "adminpass");
+    let admin = network.person("admin");
     let file = admin.write("board.blt", BALLOTS);
     let import = ["import", &file, "--limit", "30", "--title", "Part"];
     let first = admin.json(&import);
@@ -153,7 +153,7 @@ fn an_import_can_be_done_anew_and_in_part() {
     let anew = admin.json(&[&import[..], &["--new"]].concat());
     assert_ne!(anew["election"], first["election"]);
     assert_eq!(admin.json(&import)["election"], anew["election"]);
-    let alice = network.person("alice@example.com", "alicepass");
+    let alice = network.person("alice");
     alice.run(&import).exits(3);
     std::fs::write(&file, "3 2\n1 4 0\n").unwrap();
     assert!(admin.run(&["import", &file]).exits(2).stderr.contains("line 2"));

@@ -44,19 +44,14 @@ impl Office {
         let id = self.admin.draft("Committee", &[]);
         self.admin.with_stdin(ROLL, &["voters", "import", "-", "--election", &id]).exits(0);
         self.admin.with_stdin(MEMBERS, &["members", "import", "-", "--group-by", "Section"]).exits(0);
-        for step in ["publish", "open"] {
-            self.admin.run(&["elections", step, &id]).exits(0);
-        }
+        self.admin.publish_and_open(&id);
         self.ask(&format!("POST /elections/{id}/voters/Q-70419/link"), "{}");
         invite(&id);
-        for link in self.ask(&format!("GET /elections/{id}/links"), "")["links"].as_array().unwrap() {
-            let link = format!("{}/vote/{id}#{}", self.admin.url, link["code"].as_str().unwrap());
+        for link in self.admin.links(&id).into_values() {
             Person::at(&self.admin.url).run(&["vote", &link, "--choice", "Ada"]).exits(0);
         }
         self.admin.run(&["elections", "erase", &id]).exits(3).says("only after the result is published");
-        if self.admin.json(&["elections", "close", &id, "--wait", "60"])["phase"] != "published" {
-            self.admin.run(&["elections", "close", &id]).exits(0);
-        }
+        self.admin.close(&id);
         id
     }
 
@@ -204,8 +199,7 @@ fn no_file_of_redis_or_of_a_network_contains_an_erased_voter() {
         let settings = std::fs::read_to_string(&config).unwrap();
         std::fs::write(&config, settings.replace("data/backups", text(backups.path()))).unwrap();
     });
-    let (email, password) = ("admin@example.com", "adminpass");
-    let office = Office::of(person(&network, 0, email, password), email, password);
+    let office = Office::of(person(&network, 0, "admin"), "admin@example.com", "adminpass");
     let id = office.hold_election(|_| ());
     office.erase_and_search(&id, &network.config(Part::Gateway(0)), &[network.servers.folder(), &network.folder()]);
 }

@@ -3,20 +3,18 @@
 use serde_json::json;
 
 use crate::support::Person;
-use crate::support::office::Office;
-use crate::support::server::{PASSWORD, Server};
+use crate::support::server::Server;
 
 #[test]
 fn every_check_tells_a_member_that_another_device_has_replaced_their_ballot() {
     let server = Server::start("");
-    let office = Office { admin: server.administrator("secretary@example.org") };
-    let secretary = &office.admin;
+    let secretary = server.administrator("secretary@example.org");
     let create = "elections create --title Board --open --candidate Ada --candidate Bob --revote last-counts --output json";
     let id = secretary.line(create).exits(0).json()["id"].as_str().unwrap().to_owned();
     secretary.with_stdin("Member no;Name\n1;Ann Lee\n2;Ben Ott\n", &["voters", "add", &id, "-"]).exits(0);
     secretary.line("elections announce Board").exits(0);
     secretary.line("elections open Board").exits(0);
-    let links = office.links_as("secretary@example.org", PASSWORD, &id);
+    let links = secretary.links(&id);
     let [ann, ben, intruder] = [(); 3].map(|()| Person::at(&secretary.url));
     ann.run(&["vote", &links["1"], "--choice", "Ada"]).exits(0);
     ann.line("receipt verify").exits(0).says("the ballot is recorded").says("yes, according to the server");

@@ -56,11 +56,6 @@ impl Club {
     }
 }
 
-fn stop(server: Running) {
-    server.signal("TERM");
-    server.end().exits(0);
-}
-
 /// Whether the server answers over HTTPS with a certificate that this root has issued.
 fn is_served(pebble: &Pebble, root: &str) -> bool {
     curl(&["--fail", "--cacert", root, &format!("{}/version", pebble.public_url())]).is_some()
@@ -101,7 +96,7 @@ fn a_server_obtains_its_certificate_keeps_it_across_a_restart_and_renews_it() {
     assert_eq!(moved, Some(format!("308 {}/app/vote?x=1", pebble.public_url())));
     club.doctor_says(true);
     assert_eq!(club.operator.finding("public_url", &["--config", &club.config])["ok"], true);
-    stop(server);
+    server.stop();
 
     let mut server = club.start(&[]);
     server.wait_for(HAS_CERTIFICATE);
@@ -126,12 +121,12 @@ fn an_unreachable_authority_is_named_and_stops_neither_commands_nor_an_old_certi
     assert!(club.doctor_says(false).contains("cannot be reached"));
     club.operator.run(&["people", "add", "secretary@example.org", "--role", "admin", "--config", &club.config]).exits(0);
     assert!(curl(&[&format!("http://{}/", pebble.address(Port::Redirect))]).unwrap().contains("no certificate yet"));
-    stop(server);
+    server.stop();
 
     pebble.start();
     let mut server = club.start(&[]);
     server.wait_for(HAS_CERTIFICATE);
-    stop(server);
+    server.stop();
 
     let (chain, key) = self_signed(20);
     std::fs::write(club.stored_certificate(), format!("{chain}{key}")).unwrap();
@@ -150,7 +145,7 @@ fn a_closed_port_80_is_named_and_a_restart_does_not_ask_again() {
         let mut server = club.start(&[format!("https.redirect={}", pebble.address(Port::Unused))]);
         let said = server.wait_for(HAS_NONE);
         assert!(said.contains("cannot connect to port 80") && said.contains("tries again on"), "{said}");
-        stop(server);
+        server.stop();
     }
     assert_eq!(pebble.accounts_and_orders(), (1, 1));
 }

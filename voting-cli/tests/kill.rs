@@ -37,7 +37,7 @@ fn no_kill_at_any_moment_loses_or_doubles_an_acknowledged_ballot() {
     let before = before.iter().map(|later| (0, *later));
     let after = after.iter().map(|later| (BALLOTS, *later));
     let mut network = Network::durable();
-    let admin = network.person("admin@example.com", "adminpass");
+    let admin = network.person("admin");
     let file = admin.path("ward.blt").display().to_string();
     let ballots = BALLOTS.to_string();
     admin.run(&["generate", "blt", "--seed", &seed.to_string(), "--ballots", &ballots, "--candidates", "6", "-o", &file]).exits(0);

@@ -68,7 +68,7 @@ fn a_late_voters_weight_is_shown_and_warned_of_if_nobody_else_has_it() {
 #[test]
 fn a_ballot_that_was_only_looked_at_binds_nobody_to_a_device() {
     let network = Network::start();
-    let alice = || network.person("alice@example.com", "alicepass");
+    let alice = || network.person("alice");
     let (phone, laptop) = (alice(), alice());
     let vote = ["vote", "Board election", "--choice"];
     phone.run(&[&vote[..], &["1", "--sign-only"]].concat()).exits(0);

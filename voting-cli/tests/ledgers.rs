@@ -30,20 +30,15 @@ impl Folder {
         fs::write(self.path(name), &bytes[..bytes.len() / 2]).unwrap();
     }
 
-    fn serve(&self) -> [&str; 7] {
-        ["serve", "--config", &self.config, "--listen", "127.0.0.1:0", "--output", "json"]
-    }
-
     /// Starts and stops the server. Returns the number of public elections at its start, and what it said.
     fn run(&self) -> (usize, Ended) {
-        let mut server = Running::start(&self.operator, &self.serve());
-        let listed = voting_cluster::testing::http::get(server.started()["url"].as_str().unwrap(), "/elections").unwrap().json();
-        server.signal("TERM");
-        (listed.as_array().unwrap().len(), server.end().exits(0))
+        let (server, url) = Running::serve(&self.operator, &self.config);
+        let listed = voting_cluster::testing::http::get(&url, "/elections").unwrap().json();
+        (listed.as_array().unwrap().len(), server.stop())
     }
 
     fn refusal(&self) -> Ended {
-        self.operator.run(&self.serve()).exits(1)
+        self.operator.run(&["serve", "--config", &self.config, "--listen", "127.0.0.1:0", "--output", "json"]).exits(1)
     }
 }
 
@@ -64,8 +59,7 @@ fn the_doctor_finds_damage_in_a_stopped_server_and_changes_nothing() {
     };
     assert_eq!(examine()["ok"], true);
 
-    let mut server = Running::start(&folder.operator, &folder.serve());
-    server.started();
+    let (server, _) = Running::serve(&folder.operator, &folder.config);
     assert!(doctor.finding("ledgers", &["--config", &folder.config]).is_null(), "files in use are left alone");
     server.signal("KILL");
     server.end();

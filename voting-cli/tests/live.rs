@@ -45,7 +45,7 @@ fn clients_of_a_killed_gateway_go_on_at_the_other_and_votes_show_everywhere() {
     progress_shows_who_has_a_ballot(&runtime, &mut network);
 
     // The import uses the surviving gateway. The client subscribes at the one that will be killed.
-    let admin = person(&network, 1, "admin@example.com", "adminpass");
+    let admin = person(&network, 1, "admin");
     let file = admin.path("ward.blt").display().to_string();
     admin.run(&["generate", "blt", "--seed", "5", "--ballots", &BALLOTS.to_string(), "--candidates", "4", "-o", &file]).exits(0);
     let (mut client, import, election) = runtime.block_on(async {
@@ -98,7 +98,7 @@ fn clients_of_a_killed_gateway_go_on_at_the_other_and_votes_show_everywhere() {
 
 /// A vote cast at one gateway updates the live result at the other.
 fn votes_show_at_the_other_gateway(runtime: &tokio::runtime::Runtime, network: &Deployment) {
-    let bob = person(network, 0, "bob@example.com", "bobpass");
+    let bob = person(network, 0, "bob");
     let elections = bob.json(&["elections", "list"]);
     let named = |item: &&Value| item["title"].as_str().is_some_and(|title| title.starts_with("Evening"));
     let election = elections.as_array().unwrap().iter().find(named).unwrap()["id"].as_str().unwrap().to_owned();
@@ -119,7 +119,7 @@ fn votes_show_at_the_other_gateway(runtime: &tokio::runtime::Runtime, network: &
 /// While two of four authorities are stopped, a voter sees that the other two have checked the ballot, and that it is not
 /// recorded.
 fn progress_shows_who_has_a_ballot(runtime: &tokio::runtime::Runtime, network: &mut Deployment) {
-    let alice = person(network, 0, "alice@example.com", "alicepass");
+    let alice = person(network, 0, "alice");
     let elections = alice.json(&["elections", "list"]);
     let named = |item: &&Value| item["title"].as_str().is_some_and(|title| title.starts_with("Evening"));
     let election = elections.as_array().unwrap().iter().find(named).unwrap()["id"].as_str().unwrap().to_owned();

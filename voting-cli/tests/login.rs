@@ -92,7 +92,7 @@ fn an_account_with_only_a_passkey_is_offered_the_browser() {
 fn a_member_with_only_a_provider_signs_in_confirms_and_signs_out_here_alone() {
     let network = Network::start();
     let (browser, max) = (Browser::through_provider(&network.url, "max"), browser::install(Person::at(&network.url)));
-    let admin = network.person("admin@example.com", "adminpass");
+    let admin = network.person("admin");
     let signed_in = browser.approve(&max, || max.run(&["login", "--browser"]));
     let id = max.json(&["whoami"])["id"].as_str().unwrap().to_owned();
     browser.approve(&max, || typed(&max, &["account", "confirm"], &[])).exits(0);

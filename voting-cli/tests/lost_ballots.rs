@@ -9,7 +9,6 @@ use voting_gateway::testing::smtp::MailServer;
 
 use crate::credentials::Authority;
 use crate::support::network::Network;
-use crate::support::office::Office;
 use crate::support::rollback::Snapshot;
 use crate::support::{PATIENCE, Person};
 
@@ -42,16 +41,16 @@ async fn record(data: &Path, act: Act) {
 #[test]
 fn a_voter_is_told_of_a_lost_ballot_keeps_its_receipt_and_votes_again() {
     let network = Network::durable();
-    let office = Office::of(&network);
+    let admin = network.person("admin");
     let kinds: [(&str, &[&str]); 4] = [
         ("Open first", &["--open"]),
         ("Open last", &["--open", "--revote", "last-counts"]),
         ("Sealed first", &[]),
         ("Sealed last", &["--revote", "last-counts"]),
     ];
-    let ids = kinds.map(|(title, options)| office.election(title, options, ROLL));
-    let links = ids.clone().map(|id| office.links(&id)["link@example.org"].clone());
-    let (alice, bob) = (network.person("alice@example.com", "alicepass"), network.person("bob@example.com", "bobpass"));
+    let ids = kinds.map(|(title, options)| admin.election(title, options, ROLL));
+    let links = ids.clone().map(|id| admin.links(&id)["link@example.org"].clone());
+    let (alice, bob) = (network.person("alice"), network.person("bob"));
     let by_link = Person::at(&network.url);
     bob.run(&["vote", &ids[0], "--choice", "Ada"]).exits(0);
     alice.run(&["vote", &ids[1], "--choice", "Ada"]).exits(0);
@@ -62,8 +61,8 @@ fn a_voter_is_told_of_a_lost_ballot_keeps_its_receipt_and_votes_again() {
         by_link.run(&["vote", link, "--choice", "Bob"]).exits(0);
     }
     bob.run(&["vote", &ids[2], "--choice", "Bob", "--sign-only"]).exits(0);
-    let gone = office.election("Gone", &["--open"], ROLL);
-    let gone_link = office.links(&gone)["link@example.org"].clone();
+    let gone = admin.election("Gone", &["--open"], ROLL);
+    let gone_link = admin.links(&gone)["link@example.org"].clone();
     alice.run(&["vote", "Gone", "--choice", "Bob"]).exits(0);
     by_link.run(&["vote", &gone_link, "--choice", "Bob"]).exits(0);
     let receipts = |person: &Person| person.files(".receipt").into_iter().map(|file| fs::read(file).unwrap()).collect::<Vec<_>>();
@@ -93,7 +92,7 @@ fn a_voter_is_told_of_a_lost_ballot_keeps_its_receipt_and_votes_again() {
     }
 
     for (id, votes) in ids.iter().zip([3, 2]) {
-        office.admin.run(&["elections", "close", id]).exits(0);
+        admin.run(&["elections", "close", id]).exits(0);
         let result = by_link.json(&["elections", "results", id]);
         assert_eq!(
             (&result["contests"][0]["options"][0]["name"], &result["contests"][0]["options"][0]["votes"]),
@@ -108,9 +107,9 @@ fn a_voter_is_told_of_a_lost_ballot_keeps_its_receipt_and_votes_again() {
 #[test]
 fn a_missing_ballot_that_no_restore_explains_is_an_alarm() {
     let network = Network::durable();
-    let office = Office::of(&network);
-    let id = office.election("Board", &["--open"], ROLL);
-    let alice = network.person("alice@example.com", "alicepass");
+    let admin = network.person("admin");
+    let id = admin.election("Board", &["--open"], ROLL);
+    let alice = network.person("alice");
     let (copy, mut network) = Snapshot::take(network);
     alice.run(&["vote", &id, "--choice", "Bob"]).exits(0);
     // Neither a silent rollback explains it, nor a restore that claims to have lost nothing.
@@ -133,7 +132,7 @@ fn a_missing_ballot_that_no_restore_explains_is_an_alarm() {
 fn voters_with_their_own_keys_are_reminded_with_the_reason() {
     let (network, server) = (Network::durable(), MailServer::start());
     let authority = Authority::new(&network, &server, "email,name\nann@example.org,Ann\nben@example.org,Ben\n");
-    let id = authority.open(&Office::of(&network).admin);
+    let id = authority.open(&network.person("admin"));
     let url = network.url.clone();
     let vote = |number: &str| {
         let key = format!("{}/{number}.key", authority.keys);
@@ -157,14 +156,14 @@ fn voters_with_their_own_keys_are_reminded_with_the_reason() {
 #[test]
 fn the_chair_and_a_member_are_told_of_a_loss_in_a_meeting() {
     let network = Network::durable();
-    let office = Office::of(&network);
-    let (chair, member) = (&office.admin, Person::at(&network.url));
+    let chair = network.person("admin");
+    let member = Person::at(&network.url);
     let id = chair.json(&["meetings", "create", "--title", "Spring"])["id"].as_str().unwrap().to_owned();
     chair.with_stdin(ROLL, &["voters", "add", &id, "-"]).exits(0);
     chair.run(&["meetings", "open", &id]).exits(0);
     chair.run(&["meetings", "check-in", &id, "alice@example.com", "bob@example.com", "link@example.org"]).exits(0);
     chair.run(&["meetings", "ask", &id, "--title", "Boat", "--motion"]).exits(0);
-    let link = office.links(&id)["link@example.org"].clone();
+    let link = chair.links(&id)["link@example.org"].clone();
     let (copy, network) = Snapshot::take(network);
     member.run(&["vote", &link, "--choice", "Against"]).exits(0);
     let _network = put_back(&copy, network, Some(false));

@@ -34,9 +34,7 @@ fn a_server_that_waits_for_its_copy_burns_and_no_confirmed_ballot_is_lost() {
     let named = format!("Trustee={}", trustee.json(&["trustee", "keygen", text(&trustee_key)])["public_key"].as_str().unwrap());
     let sealed = club.draft("Sealed", &["--trustee", &named]);
     trustee.json(&["trustee", "ceremony", &sealed, "--key", text(&trustee_key), "--yes"]);
-    for step in ["publish", "open"] {
-        club.secretary.json(&["elections", step, &sealed]);
-    }
+    club.secretary.publish_and_open(&sealed);
     let sealed = club.with_members(sealed);
     let early: Vec<_> = (0..3).map(|member| sealed.vote(member)).collect();
 

@@ -68,7 +68,7 @@ fn the_list_of_a_server_survives_a_crash() {
 #[test]
 fn gateways_on_redis_cluster_share_the_list() {
     let network = Deployment::start(voting(), 4, 2);
-    let [first, second] = [0, 1].map(|gateway| person(&network, gateway, "admin@example.com", "adminpass"));
+    let [first, second] = [0, 1].map(|gateway| person(&network, gateway, "admin"));
     import_twice(&first, &second);
     fill_and_remove(&first);
 }

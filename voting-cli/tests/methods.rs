@@ -14,13 +14,12 @@ fn open(admin: &Person, method: CountMethodId, seats: &str, more: &[&str]) -> St
     let id = admin.json(&[&create, more].concat())["id"].as_str().unwrap().to_owned();
     let roll = "email,weight\nalice@example.com,1\nbob@example.com,1\ncarol@example.com,3\n";
     admin.with_stdin(roll, &["voters", "import", "-", "--election", &id]).exits(0);
-    admin.json(&["elections", "publish", &id]);
-    admin.json(&["elections", "open", &id]);
+    admin.publish_and_open(&id);
     id
 }
 
 fn voters(network: &Network) -> [Person; 3] {
-    ["alice", "bob", "carol"].map(|name| network.person(&format!("{name}@example.com"), &format!("{name}pass")))
+    ["alice", "bob", "carol"].map(|name| network.person(name))
 }
 
 /// Casts three ballots in the given form: Ada over Bob, Bob over Ada, and Cyd over Bob with weight three.
@@ -51,7 +50,7 @@ fn elected(result: &Value) -> Vec<(&str, u64)> {
 #[test]
 fn every_method_counts_from_the_ballot_to_a_verified_bundle() {
     let network = Network::start();
-    let (admin, voters) = (network.person("admin@example.com", "adminpass"), voters(&network));
+    let (admin, voters) = (network.person("admin"), voters(&network));
     let offline = Person::at(&nobody());
     for method in CountMethodId::ALL {
         let lists = method.is_list_method();
@@ -104,7 +103,7 @@ fn every_method_counts_from_the_ballot_to_a_verified_bundle() {
 #[test]
 fn an_election_goes_by_its_settings_and_its_ballots_are_counted_by_them_elsewhere() {
     let network = Network::start();
-    let (admin, [alice, bob, _]) = (network.person("admin@example.com", "adminpass"), voters(&network));
+    let (admin, [alice, bob, _]) = (network.person("admin"), voters(&network));
     let offline = Person::at(&nobody());
     let held = |more: &[&str], method, said: [&[&str]; 2]| {
         let id = open(&admin, method, "1", more);
@@ -177,7 +176,7 @@ fn an_election_goes_by_its_settings_and_its_ballots_are_counted_by_them_elsewher
 #[test]
 fn an_import_excludes_pooled_write_ins_as_a_count_does() {
     let network = Network::start();
-    let admin = network.person("admin@example.com", "adminpass");
+    let admin = network.person("admin");
     let paper = "rank1,rank2,rank3,count\nUWI,,,12\nUWI,Bob,,3\nAda,UWI,,6\nBob,,,4\nCyd,Cyd,Ada,2\n";
     let import = |options: &[&str]| admin.with_stdin(paper, &[&["import", "-", "--title", "Mayor"], options].concat()).exits(0);
     for (options, winner) in [
@@ -200,7 +199,7 @@ fn an_import_excludes_pooled_write_ins_as_a_count_does() {
 #[test]
 fn a_ballot_says_what_the_contest_asks_for() {
     let network = Network::start();
-    let (admin, [alice, bob, _]) = (network.person("admin@example.com", "adminpass"), voters(&network));
+    let (admin, [alice, bob, _]) = (network.person("admin"), voters(&network));
     let ranked = open(&admin, CountMethodId::ScottishStv, "2", &[]);
     let wrong = |person: &Person, args: &[&str], hint: &str| {
         let ended = person.run(&[&["vote", &ranked], args].concat()).exits(2);
@@ -244,7 +243,7 @@ fn a_ballot_says_what_the_contest_asks_for() {
 #[test]
 fn a_file_of_rankings_is_counted_alike_here_and_by_the_authorities() {
     let network = Network::start();
-    let admin = network.person("admin@example.com", "adminpass");
+    let admin = network.person("admin");
     let file = admin.path("ward.blt").display().to_string();
     admin.run(&["generate", "blt", "--seed", "7", "--ballots", "300", "--candidates", "7", "--seats", "3", "-o", &file]).exits(0);
     for method in ["scottish-stv", "meek-stv", "schulze", "approval"] {

@@ -8,24 +8,22 @@ const NAMES: [&str; 8] = ["علی\u{200c}رضا", "Ben", "Cyd", "Dan", "Eva", "F
 #[test]
 fn each_voter_is_told_the_names_in_an_order_drawn_for_them() {
     let network = Network::start();
-    let admin = network.person("admin@example.com", "adminpass");
+    let admin = network.person("admin");
     let candidates = NAMES.iter().flat_map(|name| ["--candidate", name]);
     let create = ["elections", "create", "--title", TITLE, "--open", "--order", "drawn"];
     let shown = admin.run(&create.into_iter().chain(candidates).collect::<Vec<_>>()).exits(0).stdout;
     assert!(shown.contains("in random order"), "{shown}");
     admin.with_stdin("email\nalice@example.com\nbob@example.com\n", &["voters", "import", "-", "--election", TITLE]).exits(0);
-    for step in ["publish", "open"] {
-        admin.run(&["elections", step, TITLE]).exits(0);
-    }
+    admin.publish_and_open(TITLE);
 
-    let orders = [("alice@example.com", "alicepass"), ("bob@example.com", "bobpass")].map(|(email, password)| {
-        let voter = network.person(email, password);
+    let orders = ["alice", "bob"].map(|name| {
+        let voter = network.person(name);
         let told = || voter.run(&["vote", TITLE]).exits(2).stderr.lines().last().map(str::to_owned);
         let order = told().unwrap();
-        assert!(NAMES.iter().all(|name| order.contains(name)), "{order}");
+        assert!(NAMES.iter().all(|candidate| order.contains(candidate)), "{order}");
         assert_eq!(told().as_ref(), Some(&order), "asked again, in the same order");
         // A number refers to the listed order. A name matches without its joiners, which few keyboards have.
-        let choice = if email.starts_with("alice") { "1" } else { "علیرضا" };
+        let choice = if name == "alice" { "1" } else { "علیرضا" };
         voter.run(&["vote", TITLE, "--choice", choice]).exits(0);
         order
     });

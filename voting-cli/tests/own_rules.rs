@@ -40,14 +40,13 @@ fn a_file_is_read_back_and_checked_without_a_server() {
 
 #[test]
 fn saved_rules_cap_an_employer_in_a_secret_election() {
-    let (_network, office) = club();
-    let admin = &office.admin;
+    let (_network, admin) = club();
     let (rules, labels) = (admin.write("board.toml", BOARD), admin.write("people.csv", PEOPLE));
     admin.run(&["rules", "save", "Board", &rules]).exits(0).says(CAP);
     admin.line("rules list").exits(0).says("approval");
     admin.line("rules show board").exits(0).says(&format!("# {CAP}")).says("substitutes = 1");
     admin.line("elections create --title Board --candidate Ada --rules Bored").exits(2).says("the saved rules are: Board");
-    let id = draft(&office, &format!("--title Board --by-head --rules board --labels {labels} --quorum 1/3"));
+    let id = draft(&admin, &format!("--title Board --by-head --rules board --labels {labels} --quorum 1/3"));
     let file =
         |rules: &str| admin.write("next.toml", format!("title = 'Next'\n[[contests]]\nrules = '{rules}'\nlabels = 'people.csv'\n"));
     admin.run(&["elections", "apply", &file("Bored")]).exits(2).says("next.toml:3:9").says("the saved rules are: Board");
@@ -56,12 +55,12 @@ fn saved_rules_cap_an_employer_in_a_secret_election() {
     let shown = admin.run(&["elections", "show", &id]).exits(0).says(CAP).says("Ada (employer: Acme");
     assert!(!shown.stdout.contains("phone"), "labels that no rule uses stay private: {shown:?}");
 
-    office.open(&id);
-    let vote = booth(&office, &id);
+    admin.open(&id);
+    let vote = booth(&admin, &id);
     for (member, names) in [(1, "Ada Bob"), (2, "Ada Bob Cyd"), (3, "Ada Bob"), (4, "Ada Cyd"), (5, "Dan")] {
         vote(member, &format!("--choice {}", names.replace(' ', " --choice "))).exits(0).says(CAP);
     }
-    office.close(&id);
+    admin.close(&id);
 
     let bundle = admin.path("board.bundle").display().to_string();
     admin.run(&["export", &id, "-o", &bundle]).exits(0);
@@ -73,35 +72,34 @@ fn saved_rules_cap_an_employer_in_a_secret_election() {
 
 #[test]
 fn yes_and_no_and_strike_outs_are_cast_by_name_and_an_export_counts_alike() {
-    let (_network, office) = club();
-    let admin = &office.admin;
+    let (_network, admin) = club();
     let labels = admin.write("people.csv", PEOPLE);
     let create = |title: &str, rules: &str, secrecy: &str| {
         let rules = admin.write(&format!("{title}.toml"), rules);
-        let id = draft(&office, &format!("--title {title} --by-head {secrecy} --rules {rules} --labels {labels}"));
-        office.open(&id);
+        let id = draft(&admin, &format!("--title {title} --by-head {secrecy} --rules {rules} --labels {labels}"));
+        admin.open(&id);
         id
     };
 
     let committee = create("Committee", "ballot = 'yes-no-by-share'", "--secret");
-    let vote = booth(&office, &committee);
+    let vote = booth(&admin, &committee);
     vote(1, "").exits(2).says("--yes-to NAME --no-to NAME");
     vote(1, "--yes-to Ada --no-to ada").exits(2).says("both a yes and a no");
     vote(1, "--yes-to Ada --no-to Bob --no-to Dan --test-seal 1").exits(0).says("  Committee: yes to Ada; no to Bob and Dan");
     vote(2, "--yes-to Ada --yes-to Cyd").exits(0);
     vote(3, "--no-to Ada").exits(0);
-    office.close(&committee);
+    admin.close(&committee);
     admin.run(&["elections", "results", &committee]).exits(0).says("share of yes").says("66.7 %");
     assert_eq!(admin.json(&["elections", "results", &committee])["accounts"][0]["findings"]["seated"][0]["who"]["name"], "Cyd");
 
     let senate = create("Senate", "ballot = 'strike-outs'\nmethod = 'dhondt'\nlists.order = 'votes'", "--open");
-    let vote = booth(&office, &senate);
+    let vote = booth(&admin, &senate);
     vote(1, "--list Red --strike Cyd").exits(2).says("is not on the list `Red`");
     vote(1, "--list Green").exits(2).says("Red, Blue");
     vote(1, "--list Red --strike Ada").exits(0).says("Senate: Red, without Ada");
     vote(2, "--list Red").exits(0);
     vote(3, "--list Blue").exits(0);
-    office.close(&senate);
+    admin.close(&senate);
     admin.run(&["elections", "results", &senate]).exits(0).says("Red won 1 seat with 2 votes: Bob.");
     let exported = admin.json(&["export", &senate, "--format", "csv", "-o", &admin.path("senate.csv").display().to_string()]);
     let count = exported["command"].as_str().unwrap().strip_prefix("voting ").unwrap();
@@ -116,10 +114,9 @@ fn yes_and_no_and_strike_outs_are_cast_by_name_and_an_export_counts_alike() {
 
 #[test]
 fn a_draft_keeps_its_rules_groups_and_striking_through_a_file() {
-    let (_network, office) = club();
-    let admin = &office.admin;
+    let (_network, admin) = club();
     let houses = "motion = true\nconditions = [{ measure = 'turnout', needs = '1/2', among = 'youth' }]";
-    let id = draft(&office, &format!("--title Fee --striking --rules {}", admin.write("houses.toml", houses)));
+    let id = draft(&admin, &format!("--title Fee --striking --rules {}", admin.write("houses.toml", houses)));
     let written = admin.run(&["elections", "draft", &id]).exits(0).stdout;
     assert!(written.contains("groups.youth = [\"Section=Youth\"]") && written.contains("striking = true"), "{written}");
     let file = admin.write("fee.toml", &written);
@@ -144,8 +141,7 @@ fn a_draft_keeps_its_rules_groups_and_striking_through_a_file() {
 
 #[test]
 fn announcing_warns_of_a_label_that_only_an_earlier_version_has() {
-    let (_network, office) = club();
-    let admin = &office.admin;
+    let (_network, admin) = club();
     admin.write("board.toml", BOARD);
     admin.write("people.csv", PEOPLE);
     let file = admin
@@ -160,34 +156,32 @@ fn announcing_warns_of_a_label_that_only_an_earlier_version_has() {
 
 #[test]
 fn an_export_has_no_command_if_its_file_cannot_give_the_result() {
-    let (_network, office) = club();
-    let admin = &office.admin;
+    let (_network, admin) = club();
     let houses = "motion = true\nconditions = [{ measure = 'turnout', needs = '1/2', among = 'youth' }]";
-    let id = draft(&office, &format!("--title Fee --open --by-head --rules {}", admin.write("houses.toml", houses)));
-    office.open(&id);
-    booth(&office, &id)(1, "--choice For").exits(0);
-    office.close(&id);
+    let id = draft(&admin, &format!("--title Fee --open --by-head --rules {}", admin.write("houses.toml", houses)));
+    admin.open(&id);
+    booth(&admin, &id)(1, "--choice For").exits(0);
+    admin.close(&id);
     let exported = admin.json(&["export", &id, "--format", "csv", "-o", &admin.path("fee.csv").display().to_string()]);
     assert!(exported["command"].is_null() && exported["no_command"].as_str().unwrap().contains("which group"), "{exported}");
 }
 
 #[test]
 fn an_export_says_why_another_office_leaves_it_without_a_command() {
-    let (_network, office) = club();
-    let admin = &office.admin;
+    let (_network, admin) = club();
     let options = ["Ada", "Bob"].map(|name| json!({ "name": name }));
     let election = json!({ "title": "Club", "secrecy": "open", "contests": [
         { "title": "Chair", "options": options, "by_head": true },
         { "title": "Treasurer", "options": options, "by_head": true, "majority": "simple", "rules": { "one_office": true } },
     ]});
-    let id = draft(&office, &format!("--file {}", admin.write("club.json", election.to_string())));
-    office.open(&id);
-    let vote = booth(&office, &id);
+    let id = draft(&admin, &format!("--file {}", admin.write("club.json", election.to_string())));
+    admin.open(&id);
+    let vote = booth(&admin, &id);
     // Bob has no majority, but would have one if Ada had withdrawn.
     for (member, treasurer) in [(1, "Ada"), (2, "Ada"), (3, "Bob")] {
         vote(member, &format!("--contest 1:Ada --contest 2:{treasurer}")).exits(0);
     }
-    office.close(&id);
+    admin.close(&id);
     let file = admin.path("treasurer.blt").display().to_string();
     assert_eq!(
         admin.json(&["export", &id, "--format", "blt", "--question", "2", "-o", &file])["no_command"],
@@ -198,8 +192,7 @@ fn an_export_says_why_another_office_leaves_it_without_a_command() {
 
 #[test]
 fn a_list_gives_way_to_somebody_whose_name_was_corrected() {
-    let (_network, office) = club();
-    let admin = &office.admin;
+    let (_network, admin) = club();
     let rules = admin.write(
         "council.toml",
         "method = 'dhondt'\nseats = 2\nties = ['person']\nlists = { label = 'list' }\n\
@@ -207,10 +200,10 @@ fn a_list_gives_way_to_somebody_whose_name_was_corrected() {
          candidates = [{ name = 'Al', list = 'Red', sex = 'm' }, { name = 'Anne', list = 'Red', sex = 'f' }, \
          { name = 'Bob', list = 'Blue', sex = 'm' }, { name = 'Bea', list = 'Blue', sex = 'f' }]",
     );
-    let id = draft(&office, &format!("--title Council --open --by-head --candidate Red --candidate Blue --rules {rules}"));
-    office.open(&id);
+    let id = draft(&admin, &format!("--title Council --open --by-head --candidate Red --candidate Blue --rules {rules}"));
+    admin.open(&id);
     admin.line(&format!("elections correct {id} --from Anne --to Ann")).exits(0);
-    let vote = booth(&office, &id);
+    let vote = booth(&admin, &id);
     vote(1, "--choice Red").exits(0);
     vote(2, "--choice Blue").exits(0);
     admin.run(&["elections", "close", &id]).exits(0);
@@ -231,13 +224,12 @@ fn a_list_gives_way_to_somebody_whose_name_was_corrected() {
 
 #[test]
 fn a_tie_on_an_open_list_is_decided_by_the_original_name_too() {
-    let (_network, office) = club();
-    let admin = &office.admin;
+    let (_network, admin) = club();
     let rules = admin.write("senate.toml", "ballot = 'strike-outs'\nmethod = 'dhondt'\nlists.order = 'votes'\nties = ['person']");
     let labels = admin.write("people.csv", PEOPLE);
-    let id = draft(&office, &format!("--title Senate --by-head --open --rules {rules} --labels {labels}"));
-    office.open(&id);
-    booth(&office, &id)(1, "--list Red").exits(0);
+    let id = draft(&admin, &format!("--title Senate --by-head --open --rules {rules} --labels {labels}"));
+    admin.open(&id);
+    booth(&admin, &id)(1, "--list Red").exits(0);
     admin.line(&format!("elections correct {id} --from Bob --to Rob")).exits(0);
     admin.run(&["elections", "close", &id]).exits(0);
     admin
@@ -248,8 +240,7 @@ fn a_tie_on_an_open_list_is_decided_by_the_original_name_too() {
 
 #[test]
 fn an_export_repeats_the_lot_of_a_later_question() {
-    let (_network, office) = club();
-    let admin = &office.admin;
+    let (_network, admin) = club();
     // Eight of these ten have no vote, so the lot excludes them one by one. Any other lot would give another order.
     let names = ["Ada", "Bob", "Cyd", "Dan", "Eve", "Fay", "Gus", "Hal", "Ida", "Jon"];
     let options = names.map(|name| json!({ "name": name }));
@@ -257,12 +248,12 @@ fn an_export_repeats_the_lot_of_a_later_question() {
         { "title": "Fee", "motion": true, "majority": "simple", "by_head": true },
         { "title": "Chair", "method": "scottish-stv", "options": options, "by_head": true },
     ]});
-    let id = draft(&office, &format!("--file {}", admin.write("club.json", election.to_string())));
-    office.open(&id);
-    let vote = booth(&office, &id);
+    let id = draft(&admin, &format!("--file {}", admin.write("club.json", election.to_string())));
+    admin.open(&id);
+    let vote = booth(&admin, &id);
     vote(1, "--contest 1:For --contest 2:Ada").exits(0);
     vote(2, "--contest 1:For --contest 2:Bob").exits(0);
-    office.close(&id);
+    admin.close(&id);
     let result = admin.json(&["elections", "results", &id]);
     let picks = |ties: &Value| -> Vec<Value> { ties.as_array().unwrap().iter().map(|tie| tie["picked"].clone()).collect() };
     let certified = picks(&result["contests"][1]["ties"]);
@@ -280,20 +271,19 @@ fn an_export_repeats_the_lot_of_a_later_question() {
 
 #[test]
 fn the_minutes_of_a_recount_have_each_count_with_its_quota_and_transfers() {
-    let (_network, office) = club();
-    let admin = &office.admin;
+    let (_network, admin) = club();
     let recount = "method = 'scottish-stv'\nseats = 2\nstv_limits = 'recount'\nlimits = [{ label = 'employer', at_most = 1 }]";
     let rules = admin.write("board.toml", recount);
     let labels = admin.write("people.csv", PEOPLE);
-    let id = draft(&office, &format!("--title Board --open --rules {rules} --labels {labels}"));
-    office.open(&id);
-    let vote = booth(&office, &id);
+    let id = draft(&admin, &format!("--title Board --open --rules {rules} --labels {labels}"));
+    admin.open(&id);
+    let vote = booth(&admin, &id);
     // The first member has ten votes, so Ada's surplus elects Bob, who works for Acme too.
     for (member, names) in [(1, "Ada Bob"), (2, "Bob Dan"), (3, "Bob Dan"), (4, "Cyd")] {
         vote(member, &format!("--rank {}", names.replace(' ', " --rank "))).exits(0);
     }
-    office.close(&id);
-    let text = minutes(admin, &id, "en");
+    admin.close(&id);
+    let text = minutes(&admin, &id, "en");
     let (first, second) = text.split_once("Count 2 of 2 · Left out: Bob · Quota: 5").unwrap_or_else(|| panic!("{text}"));
     assert!(first.contains("Elected: Ada and Dan") && first.contains("Count 1 of 2 · Quota: 5"), "{text}");
     assert!(first.contains("Bob 2 7 (+5)") && first.contains("Bob 2 – Passed over"), "{text}");

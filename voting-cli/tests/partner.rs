@@ -272,6 +272,5 @@ fn the_demonstration_has_an_open_election_that_its_partner_follows() {
     let (url, path) = (partner["url"].as_str().unwrap(), format!("/guarded/{}", partner["election"].as_str().unwrap()));
     assert_eq!(partner["page"], format!("{url}/app{path}"));
     eventually("the partner follows it", || get(url, &path).unwrap().json()["phase"] == "open");
-    running.signal("TERM");
-    running.end().exits(0);
+    running.stop();
 }

@@ -64,15 +64,13 @@ fn a_server_of_an_organisation_gets_its_first_administrator() {
     let place = |command: &str| advice.find(command).unwrap_or_else(|| panic!("no `{command}` in {advice}"));
     assert!(place("voting.service /etc/systemd/system/") < place("chown -R voting"), "the service must not own its unit");
     let config = dir.join("voting.toml").display().to_string();
-    let mut server = Running::start(&office, &["serve", "--config", &config, "--listen", "127.0.0.1:0", "--output", "json"]);
-    let started = server.started();
-    let url = started["url"].as_str().unwrap();
+    let (_server, url) = Running::serve(&office, &config);
     let listen = format!("listen=127.0.0.1:{}", url.rsplit(':').next().unwrap());
     let add = ["people", "add", "secretary@example.org", "--role", "admin", "--config", &config, "--set", &listen];
     let told = office.run(&add).exits(0).stdout;
     let link = told.lines().last().unwrap();
     assert!(link.starts_with("https://vote.example.org/app/password#"), "{told}");
-    assert_eq!(set_password(url, link).1["user"]["roles"], json!(["admin"]));
+    assert_eq!(set_password(&url, link).1["user"]["roles"], json!(["admin"]));
 }
 
 #[test]

@@ -48,14 +48,13 @@ fn a_new_server_makes_everything_private() {
     let mut server =
         Running::start(&operator, &["dev", "--port", "0", "--chains", "2", "--data", data.to_str().unwrap(), "--output", "json"]);
     let url = server.started()["url"].as_str().unwrap().to_owned();
-    let admin = Person::signed_in_at(&url, "admin@example.com", "adminpass");
+    let admin = Person::of_demo(&url, "admin");
     admin.json(&["elections", "cancel", "Board election", "--reason", "To be archived"]);
     let since = std::time::Instant::now();
     while !tree(&data).iter().any(|path| path.extension().is_some_and(|ending| ending == "archive")) {
         assert!(since.elapsed() < crate::support::PATIENCE && get(&url, "/readyz").is_some(), "nothing is archived");
     }
-    server.signal("TERM");
-    server.end().exits(0);
+    server.stop();
     assert_private(&operator.path("new"), &OF_ONE_SERVER);
 }
 
@@ -65,9 +64,7 @@ fn an_existing_server_is_tightened_at_its_start() {
     unpack("ef10e48b/server.tar.xz", &operator.path("stored"));
     let (config, data) = (operator.path("stored/server/voting.toml"), operator.path("stored/server/data"));
     open_to_all(&data);
-    let serve = ["serve", "--config", config.to_str().unwrap(), "--listen", "127.0.0.1:0", "--output", "json"];
-    let mut server = Running::start(&operator, &serve);
-    server.started();
+    let _server = Running::serve(&operator, config.to_str().unwrap());
     assert_private(&data, &OF_ONE_SERVER);
 }
 

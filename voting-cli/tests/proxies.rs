@@ -185,8 +185,7 @@ fn behind_nginx_caddy_and_haproxy_people_are_told_apart_and_live_connections_ope
         assert!((20..200).contains(&attempts), "{name}: {attempts} attempts");
         assert_eq!(fail(another, 200), "401", "{name}: each has their own attempts");
     }
-    server.signal("TERM");
-    let ended = server.end().exits(0);
+    let ended = server.stop();
     let logs = ["nginx.conf.access", "nginx.conf.log", "Caddyfile.log", "haproxy.cfg.log"]
         .map(|name| fs::read_to_string(dir.join(name)).unwrap());
     assert!(logs[0].contains("/app/elections"), "nginx logs other requests");
@@ -221,7 +220,7 @@ fn interfering(stub: &Stub, answers: mpsc::Receiver<String>) -> String {
 #[test]
 fn what_may_have_been_done_is_said_so_and_not_done_twice() {
     let (stub, (next, answers)) = (Stub::start(), mpsc::channel());
-    let person = Person::signed_in_at(&interfering(&stub, answers), "alice@example.com", "alicepass");
+    let person = Person::of_demo(&interfering(&stub, answers), "alice");
     let create = &["elections", "create", "--title", "Once", "--open", "--candidate", "Ada", "--candidate", "Bob"][..];
     let vote = &["vote", "Test election 1", "--choice", "Ada", "--wait", "1"][..];
     for (command, head, body, exit, words) in [

@@ -16,7 +16,7 @@ fn phase(person: &Person) -> Value {
 #[test]
 fn steps_that_nobody_takes_back_say_what_is_at_stake_and_ask() {
     let network = Network::start();
-    let admin = network.person("admin@example.com", "adminpass");
+    let admin = network.person("admin");
     let create = ["elections", "create", "--title", TITLE, "--open", "--candidate", "Ada", "--closes", "2031-05-08T12:00:00Z"];
     admin.run(&create).exits(0);
     admin.with_stdin("email\nalice@example.com\nbob@example.com\n", &["voters", "import", "-", "--election", TITLE]).exits(0);
@@ -29,7 +29,7 @@ fn steps_that_nobody_takes_back_say_what_is_at_stake_and_ask() {
     ];
     for (step, before, after) in steps {
         let voted = if before == "open" {
-            network.person("alice@example.com", "alicepass").run(&["vote", TITLE, "--choice", "Ada"]).exits(0);
+            network.person("alice").run(&["vote", TITLE, "--choice", "Ada"]).exits(0);
             "1 of 2 voters has voted"
         } else {
             "0 of 2 voters have voted"
@@ -49,7 +49,7 @@ fn steps_that_nobody_takes_back_say_what_is_at_stake_and_ask() {
 #[test]
 fn yes_and_a_script_do_without_a_question() {
     let network = Network::start();
-    let admin = network.person("admin@example.com", "adminpass");
+    let admin = network.person("admin");
     let cancel = |title: &str| ["elections", "cancel", title, "--reason", "The candidate withdrew."].map(str::to_owned);
     for title in ["Board election", "Evening for the weekly meeting"] {
         let cancel = cancel(title);
@@ -98,7 +98,7 @@ fn a_terminal_that_tells_no_size_gets_whole_lines() {
 #[test]
 fn who_is_too_early_hears_at_once_until_when() {
     let network = Network::start();
-    let admin = network.person("admin@example.com", "adminpass");
+    let admin = network.person("admin");
     let times = ["--timing", "fixed", "--starts", "2031-05-01T12:00:00Z", "--closes", "2031-05-08T12:00:00Z"];
     let create = ["elections", "create", "--title", TITLE, "--open", "--candidate", "Ada"];
     admin.run(&[&create[..], &times].concat()).exits(0);
@@ -114,7 +114,7 @@ fn who_is_too_early_hears_at_once_until_when() {
 #[test]
 fn an_election_that_is_run_by_hand_has_no_dates() {
     let network = Network::start();
-    let admin = network.person("admin@example.com", "adminpass");
+    let admin = network.person("admin");
     let created = admin.run(&["elections", "create", "--title", TITLE, "--open", "--candidate", "Ada"]).exits(0).stdout;
     assert_eq!(created.matches("by hand").count(), 2, "{created}");
     let listed = admin.run(&["elections", "list"]).exits(0).stdout;

@@ -41,7 +41,7 @@ fn real_secrets(network: &Deployment, admin: &Person) -> Vec<String> {
 #[test]
 fn a_report_of_a_network_has_what_helps_and_no_secret() {
     let network = Deployment::start(voting(), 4, 1);
-    let admin = person(&network, 0, "admin@example.com", "adminpass");
+    let admin = person(&network, 0, "admin");
     let real = real_secrets(&network, &admin);
     let chosen = ["purple walrus", "green#heron", "green%23heron", "alice@example.com", "203.0.113.77", "2001:db8:85a3::7334"];
     let mut secrets: Vec<_> = real.iter().map(String::as_str).chain(chosen).collect();

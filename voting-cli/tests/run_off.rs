@@ -3,18 +3,18 @@
 use serde_json::{Value, json};
 
 use crate::statutes::{PHOTO, booth, club, draft};
-use crate::support::office::Office;
+use crate::support::Person;
 
 const CHAIR: &str = "--title Chair --candidate Ada --candidate Bob --candidate Cyd --majority simple --by-head";
 
 /// Holds an election in which the members, from number 1 on, choose these options.
-fn hold(office: &Office, id: &str, choices: &[&str]) {
-    office.open(id);
-    let vote = booth(office, id);
+fn hold(admin: &Person, id: &str, choices: &[&str]) {
+    admin.open(id);
+    let vote = booth(admin, id);
     for (member, choice) in (1..).zip(choices) {
         vote(member, &format!("--choice {choice}")).exits(0);
     }
-    office.close(id);
+    admin.close(id);
 }
 
 fn names(election: &Value) -> Vec<&str> {
@@ -23,15 +23,14 @@ fn names(election: &Value) -> Vec<&str> {
 
 #[test]
 fn rounds_follow_each_other_with_the_same_voters_rules_and_photos() {
-    let (_network, office) = club();
-    let admin = &office.admin;
+    let (_network, admin) = club();
     let photo = admin.write("cyd.png", PHOTO);
     let first = draft(
-        &office,
+        &admin,
         &format!("{CHAIR} --open --reopen --photo Cyd={photo} --group Section=Youth --group Section=Adults --except 5"),
     );
     admin.line(&format!("elections run-off {first} --keep all")).exits(3).says("only follow a published result");
-    hold(&office, &first, &["Ada", "Ada", "Cyd", "4"]);
+    hold(&admin, &first, &["Ada", "Ada", "Cyd", "4"]);
     admin.run(&["elections", "results", &first]).exits(0).says(&format!("voting elections run-off {first}"));
     admin.run(&["elections", "run-off", &first]).exits(0).says("--keep top-two    Ada, Cyd, Re-open nominations");
 
@@ -55,34 +54,33 @@ fn rounds_follow_each_other_with_the_same_voters_rules_and_photos() {
     assert_eq!(asked["reopen"], 2);
 
     let second = second["id"].as_str().unwrap();
-    hold(&office, second, &["Ada", "Ada", "Cyd", "Cyd"]);
+    hold(&admin, second, &["Ada", "Ada", "Cyd", "Cyd"]);
     admin.line(&format!("elections run-off {second} --keep drop-last")).exits(3).says("would leave voters no choice");
     let third = admin.json(&["elections", "run-off", second, "--keep", "all"]);
     assert_eq!((&third["title"], &third["contests"][0]["audience"]["voters"]), (&json!("Chair (round 3)"), &json!(4)));
     let third = third["id"].as_str().unwrap();
-    hold(&office, third, &["Ada", "Cyd", "Cyd"]);
+    hold(&admin, third, &["Ada", "Cyd", "Cyd"]);
     admin.run(&["elections", "run-off", third]).exits(0).says("No question needs a run-off.");
     admin.run(&["elections", "run-off", third, "--keep", "all"]).exits(3).says("no_run_off");
 }
 
 #[test]
 fn the_server_makes_a_new_key_and_trustees_use_theirs_again() {
-    let (_network, office) = club();
-    let admin = &office.admin;
+    let (_network, admin) = club();
     for (secrecy, shares_key) in [("--secret", false), ("--key-of Bicycle", true)] {
-        let first = draft(&office, &format!("{CHAIR} {secrecy}"));
-        hold(&office, &first, &["Ada", "Ada", "Bob", "Bob", "Cyd"]);
+        let first = draft(&admin, &format!("{CHAIR} {secrecy}"));
+        hold(&admin, &first, &["Ada", "Ada", "Bob", "Bob", "Cyd"]);
         let second = admin.json(&["elections", "run-off", &first, "--keep", "drop-last"])["id"].as_str().unwrap().to_owned();
         admin.run(&["elections", "publish", &second, "--wait", "0"]).exits(0).says("is scheduled");
         let [before, after] = [&first, &second].map(|id| admin.json(&["elections", "show", id])["sealing"].clone());
         assert!(after["key"].is_string() && (after["key"] == before["key"]) == shares_key, "{before}\n{after}");
         assert_eq!((&after["threshold"], &after["min_ballots"]), (&before["threshold"], &before["min_ballots"]));
         admin.run(&["elections", "open", &second]).exits(0);
-        let vote = booth(&office, &second);
+        let vote = booth(&admin, &second);
         for (member, choice) in [(1, "Ada"), (2, "Bob"), (3, "Bob")] {
             vote(member, &format!("--choice {choice}")).exits(0);
         }
-        office.close(&second);
+        admin.close(&second);
         let winner = &admin.json(&["elections", "results", &second])["contests"][0]["options"][0];
         assert_eq!((&winner["name"], &winner["elected"]), (&json!("Bob"), &json!(true)));
     }
@@ -90,11 +88,10 @@ fn the_server_makes_a_new_key_and_trustees_use_theirs_again() {
 
 #[test]
 fn reopened_nominations_lead_to_a_new_election() {
-    let (_network, office) = club();
-    let admin = &office.admin;
-    let first = draft(&office, &format!("{CHAIR} --open --reopen"));
+    let (_network, admin) = club();
+    let first = draft(&admin, &format!("{CHAIR} --open --reopen"));
     admin.run(&["elections", "fill-vacancy", &first, "--question", "1"]).exits(2).says("there is no post to fill");
-    hold(&office, &first, &["4", "4", "Ada"]);
+    hold(&admin, &first, &["4", "4", "Ada"]);
     admin.run(&["elections", "results", &first]).exits(0).says(&format!("voting elections fill-vacancy {first}"));
     admin.run(&["elections", "fill-vacancy", &first]).exits(0).says("1 seat is vacant");
     admin.run(&["elections", "fill-vacancy", &first, "--resigned", "Ada"]).exits(2).says("no post has");

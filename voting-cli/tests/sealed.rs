@@ -55,7 +55,7 @@ impl Shed {
     }
 
     fn with_method(network: Network, method: &str) -> Self {
-        let admin = network.person("admin@example.com", "adminpass");
+        let admin = network.person("admin");
         let trustees: Vec<_> = (1..=5)
             .map(|_| {
                 let person = Person::at(&network.url);
@@ -121,10 +121,6 @@ impl Shed {
     fn open(&self) {
         self.admin.publish_and_open(&self.id);
     }
-
-    fn voter(&self, name: &str) -> Person {
-        self.network.person(&format!("{name}@example.com"), &format!("{name}pass"))
-    }
 }
 
 #[test]
@@ -133,7 +129,7 @@ fn trustees_mix_rankings_one_after_the_other_and_may_wait_for_the_rest() {
     shed.hold_ceremony(&[1, 2, 3, 4, 5]);
     shed.open();
     for (name, first) in [("alice", "No"), ("bob", "Yes"), ("carol", "No")] {
-        shed.voter(name).run(&["vote", &shed.id, "--rank", first]).exits(0);
+        shed.network.person(name).run(&["vote", &shed.id, "--rank", first]).exits(0);
     }
     shed.admin.run(&["elections", "close", &shed.id, "--wait", "0"]).exits(0);
     let decrypt = |number| shed.run(number, "decrypt", &["--yes", "--output", "json"]).exits(0).json();
@@ -174,7 +170,7 @@ fn three_of_five_trustees_open_what_the_voters_have_sealed() {
     stranger.run(&["trustee", "check", &shed.id, "--key", &other]).exits(1);
     shed.open();
 
-    let alice = shed.voter("alice");
+    let alice = shed.network.person("alice");
     let tests = alice.path("tests").display().to_string();
     let vote = ["vote", &shed.id, "--choice", "Yes", "--test-seal", "2", "--save-tests", &tests, "--output", "json"];
     let voted = alice.run(&vote).exits(0);
@@ -193,8 +189,8 @@ fn three_of_five_trustees_open_what_the_voters_have_sealed() {
     assert!(voted.stderr.contains(&code), "the code is shown before the ballot is cast");
     // Voting again returns the first ballot's code. That ballot counts, and its choice stays secret.
     assert_eq!(alice.json(&["vote", &shed.id, "--choice", "No"])["code"], code.as_str());
-    shed.voter("bob").run(&["vote", &shed.id, "--choice", "No"]).exits(0);
-    shed.voter("carol").run(&["vote", &shed.id, "--choice", "Yes"]).exits(0);
+    shed.network.person("bob").run(&["vote", &shed.id, "--choice", "No"]).exits(0);
+    shed.network.person("carol").run(&["vote", &shed.id, "--choice", "Yes"]).exits(0);
     let hidden = alice.run(&["elections", "results", &shed.id, "--output", "json"]).exits(3);
     assert_eq!(hidden.error_code(), "results_hidden");
     let early = shed.run(1, "decrypt", &["--yes", "--output", "json"]).exits(3);
@@ -240,12 +236,12 @@ fn after_a_restore_trustees_are_warned_and_none_decrypts_a_second_time_unasked()
     shed.hold_ceremony(&[1, 2, 3, 4, 5]);
     shed.open();
     for name in ["alice", "bob"] {
-        shed.voter(name).run(&["vote", &shed.id, "--choice", "Yes"]).exits(0);
+        shed.network.person(name).run(&["vote", &shed.id, "--choice", "Yes"]).exits(0);
     }
     let snapshot;
     (snapshot, shed.network) = Snapshot::take(shed.network);
-    shed.voter("carol").run(&["vote", &shed.id, "--choice", "No"]).exits(0);
-    let close = |shed: &Shed| shed.voter("admin").run(&["elections", "close", &shed.id]).exits(0);
+    shed.network.person("carol").run(&["vote", &shed.id, "--choice", "No"]).exits(0);
+    let close = |shed: &Shed| shed.network.person("admin").run(&["elections", "close", &shed.id]).exits(0);
     close(&shed);
     let first = shed.run(1, "decrypt", &["--yes"]).exits(0);
     assert!(!first.stderr.contains("restore"), "{first:?}");
@@ -269,14 +265,14 @@ fn a_ceremony_goes_on_without_trustees_who_do_not_come() {
     for number in [1, 2, 4] {
         shed.run(number, "ceremony", &["--yes", "--once"]).exits(0);
     }
-    shed.voter("alice").run(&["elections", "leave-out", &shed.id]).exits(3);
+    shed.network.person("alice").run(&["elections", "leave-out", &shed.id]).exits(3);
     shed.admin.run(&["elections", "leave-out", &shed.id]).exits(0);
     shed.hold_ceremony(&[1, 2, 4]);
     let active: Vec<_> = shed.sealing()["trustees"].as_array().unwrap().iter().map(|trustee| trustee["active"] == true).collect();
     assert_eq!(active, [true, true, false, true, false]);
     shed.run(3, "ceremony", &["--yes"]).exits(1);
     shed.open();
-    shed.voter("alice").run(&["vote", &shed.id, "--choice", "Yes"]).exits(0);
+    shed.network.person("alice").run(&["vote", &shed.id, "--choice", "Yes"]).exits(0);
     shed.admin.run(&["elections", "close", &shed.id]).exits(0);
     // One ballot: its sum would be the vote itself.
     let refused = shed.run(1, "decrypt", &["--yes"]).exits(3);
@@ -286,7 +282,7 @@ fn a_ceremony_goes_on_without_trustees_who_do_not_come() {
 #[test]
 fn an_imported_file_is_sealed_counted_and_agrees() {
     let network = Network::start();
-    let admin = network.person("admin@example.com", "adminpass");
+    let admin = network.person("admin");
     let shown = get(&network.url, &format!("/elections/{}", demo(&network.url)));
     let file = admin.path("ward.blt").to_str().unwrap().to_owned();
     admin.run(&["generate", "blt", "--ballots", "150", "--candidates", "4", "--seed", "5", "-o", &file]).exits(0);
@@ -307,7 +303,7 @@ fn an_imported_file_is_sealed_counted_and_agrees() {
 #[test]
 fn credentials_made_elsewhere_vote_without_accounts_and_nobody_votes_for_the_others() {
     let network = Network::start();
-    let admin = network.person("admin@example.com", "adminpass");
+    let admin = network.person("admin");
     // Generate the keys offline.
     let authority = Person::at(&support::nobody());
     let dir = authority.path("credentials");
@@ -410,7 +406,7 @@ fn a_server_that_shows_another_key_gets_no_ballot() {
     let network = Network::start();
     let id = demo(&network.url);
     let sealing = get(&network.url, &format!("/elections/{id}"))["sealing"].clone();
-    let alice = network.person("alice@example.com", "alicepass");
+    let alice = network.person("alice");
     // The group's generator is a public key whose secret everyone knows.
     let known = "e2f2ae0a6abc4e71a884a961c500515f58e30b6aa582dd8db6a65945e08d2d76".to_owned();
     let trustee = |at: usize| sealing["trustees"][at]["key"].as_str().unwrap().to_owned();
@@ -424,7 +420,7 @@ fn a_server_that_shows_another_key_gets_no_ballot() {
     ];
     for (truth, lie) in lies {
         let proxy = lying_proxy(&network.url, truth, lie);
-        let at_proxy = Person::signed_in_at(&proxy, "alice@example.com", "alicepass");
+        let at_proxy = Person::of_demo(&proxy, "alice");
         let refused = at_proxy.run(&["vote", &id, "--choice", "Yes"]).exits(5);
         assert!(at_proxy.files(".ballot").is_empty(), "a ballot was made: {refused:?}");
     }
@@ -528,7 +524,7 @@ fn nothing_that_opens_a_ballot_is_in_the_servers_memory_or_on_its_disks() {
 #[test]
 fn an_election_that_names_no_trustees_is_sealed_by_those_of_the_office() {
     let network = Network::start();
-    let admin = network.person("admin@example.com", "adminpass");
+    let admin = network.person("admin");
     let file = admin.path("usual.json");
     std::fs::write(&file, r#"{"title": "Usual", "candidates": ["Ada", "Bob"], "secrecy": "sealed"}"#).unwrap();
     let created = admin.json(&["elections", "create", "--file", file.to_str().unwrap()]);
@@ -542,7 +538,7 @@ fn an_election_that_names_no_trustees_is_sealed_by_those_of_the_office() {
         assert_eq!(admin.json(&["elections", "publish", "Usual", "--wait", "60"])["phase"], "scheduled");
     }
     admin.run(&["elections", "open", "Usual"]).exits(0);
-    let alice = network.person("alice@example.com", "alicepass");
+    let alice = network.person("alice");
     alice.run(&["vote", "Usual", "--choice", "Bob"]).exits(0);
     admin
         .run(&["elections", "close", "Usual", "--wait", "60"])
@@ -559,7 +555,7 @@ fn an_election_that_names_no_trustees_is_sealed_by_those_of_the_office() {
 #[test]
 fn accepting_an_invitation_makes_a_key_for_that_election() {
     let network = Network::start();
-    let (admin, trustee) = (network.person("admin@example.com", "adminpass"), Person::at(&network.url));
+    let (admin, trustee) = (network.person("admin"), Person::at(&network.url));
     let invite = || {
         let created =
             admin.line("elections create --title Shed --candidate Yes --candidate No --trustee Ann --trustee Ben --output json");

@@ -3,7 +3,6 @@
 use std::fmt::Write as _;
 
 use crate::support::network::Network;
-use crate::support::office::Office;
 use crate::support::rollback::Snapshot;
 use crate::support::running::Running;
 use crate::support::{Ended, Person};
@@ -33,34 +32,35 @@ impl Trustee {
 #[test]
 fn with_a_weak_threshold_everyone_is_warned_and_the_second_result_raises_the_alarm() {
     let network = Network::durable();
-    let (office, observer) = (Office::of(&network), Person::at(&network.url));
+    let admin = network.person("admin");
+    let observer = Person::at(&network.url);
     let [ann, ben] = ["Ann", "Ben"].map(|name| Trustee::new(name, &network));
     let board = ["--trustee", "The voting server", "--trustee", &ann.named, "--trustee", &ben.named, "--short-ceremony"];
 
     // By default both people must decrypt, so neither can be passed over the second time.
-    let usual = office.draft("Usual", &board);
-    let shown = office.admin.run(&["elections", "show", &usual]).exits(0).says("3 of 3 must decrypt");
+    let usual = admin.draft("Usual", &board);
+    let shown = admin.run(&["elections", "show", &usual]).exits(0).says("3 of 3 must decrypt");
     assert!(!shown.stdout.contains(WEAK), "{shown:?}");
 
-    let id = office.draft("Weak", &[&board[..], &["--threshold", "2"]].concat());
+    let id = admin.draft("Weak", &[&board[..], &["--threshold", "2"]].concat());
     let roll = (1..=12).fold("email\n".to_owned(), |mut roll, number| {
         writeln!(roll, "voter{number}@example.org").unwrap();
         roll
     });
-    office.admin.with_stdin(&roll, &["voters", "add", &id, "-"]).exits(0);
-    office.admin.run(&["elections", "publish", &id, "--wait", "0"]).exits(0);
+    admin.with_stdin(&roll, &["voters", "add", &id, "-"]).exits(0);
+    admin.run(&["elections", "publish", &id, "--wait", "0"]).exits(0);
     let ceremonies = [&ann, &ben].map(|it| Running::start(&it.person, &["trustee", "ceremony", &id, "--key", &it.key, "--yes"]));
     for ceremony in ceremonies {
         ceremony.end().exits(0).says(WEAK);
     }
-    office.open(&id);
-    let links: Vec<_> = office.links(&id).into_values().collect();
+    admin.open(&id);
+    let links: Vec<_> = admin.links(&id).into_values().collect();
     let vote = |at: usize| observer.run(&["vote", &links[at], "--choice", ["Ada", "Bob"][at % 2]]).exits(0).says(WEAK);
     (0..11).for_each(|at| drop(vote(at)));
     let count_with = |trustee: &Trustee, ballots: u64| {
-        office.admin.run(&["elections", "close", &id, "--wait", "0"]).exits(0);
+        admin.run(&["elections", "close", &id, "--wait", "0"]).exits(0);
         assert_eq!(trustee.decrypt(&id).exits(0).json()["ballots"], ballots);
-        office.close(&id);
+        admin.close(&id);
     };
     let folder = observer.path("board");
     let copy = || observer.run(&["board", "copy", &id, folder.to_str().unwrap(), "--output", "json"]);

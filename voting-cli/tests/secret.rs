@@ -64,7 +64,7 @@ fn rankings_are_secret_by_default_and_can_be_withdrawn_from_and_exported() {
 #[test]
 fn a_later_vote_takes_the_key_of_an_earlier_one() {
     let network = Network::start();
-    let admin = network.person("admin@example.com", "adminpass");
+    let admin = network.person("admin");
     let create = "elections create --candidate Yes --candidate No --title";
     assert!(run(&admin, &format!("{create} Usual")).contains(SECRET), "simulated trustees are not the default");
     let refused = admin.run(&format!("{create} Roof --key-of Usual").split(' ').collect::<Vec<_>>()).exits(3);
@@ -76,7 +76,7 @@ fn a_later_vote_takes_the_key_of_an_earlier_one() {
     admin.with_stdin(ROLL, &["voters", "import", "-", "--election", "Roof"]).exits(0);
     assert!(run(&admin, "elections publish Roof --wait 0").contains("is scheduled"));
     run(&admin, "elections open Roof");
-    run(&network.person("alice@example.com", "alicepass"), "vote Roof --choice Yes");
+    run(&network.person("alice"), "vote Roof --choice Yes");
     admin.run(&["elections", "close", "Roof", "--wait", "60"]).exits(0).says("is tallied");
 }
 

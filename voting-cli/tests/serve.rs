@@ -35,8 +35,7 @@ fn a_server_is_set_up_started_and_stopped_like_any_service() {
         let network = request(url, "GET /network", &[], "").unwrap().json();
         assert_eq!((&network["network"], &network["trustees"]), (&Value::from("Chess Club"), &Value::Null), "{network}");
         genesis.push(started["genesis"].clone());
-        server.signal("TERM");
-        server.end().exits(0);
+        server.stop();
     }
     assert_eq!(genesis[0], genesis[1], "it goes on where it stopped");
 
@@ -47,8 +46,8 @@ fn a_server_is_set_up_started_and_stopped_like_any_service() {
 #[test]
 fn what_one_process_has_kept_goes_on_in_processes_of_their_own() {
     let one = Network::durable();
-    let alice = one.person("alice@example.com", "alicepass");
-    let admin = one.person("admin@example.com", "adminpass");
+    let alice = one.person("alice");
+    let admin = one.person("admin");
     alice.run(&["vote", "Board election", "--choice", "Ada Lovelace", "--yes"]).exits(0);
     admin.run(&["elections", "close", "Board election", "--yes"]).exits(0);
     let data = one.data();
@@ -63,7 +62,7 @@ fn what_one_process_has_kept_goes_on_in_processes_of_their_own() {
     let config = many.config(Part::Gateway(0));
     admin.run(&["backup", "restore", text(&backup), "--config", text(&config), "--yes"]).exits(0);
 
-    let bob = crate::support::deployment::person(&many, 0, "bob@example.com", "bobpass");
+    let bob = crate::support::deployment::person(&many, 0, "bob");
     bob.run(&["vote", "Evening for the weekly meeting", "--choice", "Monday", "--yes"]).exits(0);
     let result = bob.json(&["elections", "results", "Board election"]);
     let winner = &result["contests"][0]["options"][0];

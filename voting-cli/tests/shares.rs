@@ -3,7 +3,6 @@
 use serde_json::json;
 
 use crate::support::network::Network;
-use crate::support::office::Office;
 use crate::support::server::Server;
 use crate::support::{Person, eventually};
 
@@ -23,8 +22,8 @@ pub(crate) fn minutes(person: &Person, id: &str, language: &str) -> String {
 #[test]
 fn a_meeting_has_the_shares_of_its_roll_everywhere_and_after_erasure() {
     let network = Network::start();
-    let (office, owners) = (Office::of(&network), Person::at(&network.url));
-    let chair = &office.admin;
+    let chair = network.person("admin");
+    let owners = Person::at(&network.url);
     let created = chair.json(&["meetings", "create", "--title", "Owners", "--quorum-weight", "more-than-1/2"]);
     let id = created["id"].as_str().unwrap();
     chair.with_stdin(&roll(&["312.5", "187.5", "120.25", "79.75", "200", "100"]), &["voters", "add", id, "-"]).exits(0);
@@ -32,7 +31,7 @@ fn a_meeting_has_the_shares_of_its_roll_everywhere_and_after_erasure() {
     chair.line("meetings check-in Owners 1 2").exits(0);
     chair.line("meetings ask Owners --title Early --motion --by-name").exits(3).says("it needs 500.01 votes, and has 500");
     chair.line("meetings check-in Owners 3 4 5 6").exits(0);
-    let links = office.links(id);
+    let links = chair.links(id);
 
     chair.line("meetings ask Owners --title Roof --motion --by-name").exits(0).says("1000 votes, 500.01 needed");
     owners.run(&["vote", &links["1"], "--choice", "Maybe"]).exits(2).says("1 For, 2 Against, 3 Abstain");
@@ -53,13 +52,13 @@ fn a_meeting_has_the_shares_of_its_roll_everywhere_and_after_erasure() {
     assert!(whole.find("add --decimals").unwrap() < whole.find("Vote 1:").unwrap(), "{whole}");
     chair.run(&["verify", &bundle, "--decimals", "2"]).exits(0).says("432.75").says("6 members with 1000 votes");
 
-    let before = minutes(chair, id, "en");
+    let before = minutes(&chair, id, "en");
     for part in ["6 (votes: 1,000)", "For 432.75", "Against 267.25", "needed: 500.01", "For 1 ", "--decimals 2"] {
         assert!(before.contains(part), "no `{part}` in {before}");
     }
     chair.run(&["elections", "erase", id, "--yes"]).exits(0);
-    assert_eq!(minutes(chair, id, "en"), before);
-    assert!(minutes(chair, id, "de").contains("432,75"));
+    assert_eq!(minutes(&chair, id, "en"), before);
+    assert!(minutes(&chair, id, "de").contains("432,75"));
 }
 
 #[test]
@@ -90,7 +89,7 @@ fn tellers_enter_shares_and_cannot_leave_most_of_them_out() {
 #[test]
 fn a_secret_vote_that_is_too_heavy_is_refused_in_shares() {
     let network = Network::start();
-    let chair = Office::of(&network).admin;
+    let chair = network.person("admin");
     chair.line("meetings create --title Owners").exits(0);
     chair.with_stdin(&roll(&["5000.0001", "100"]), &["voters", "add", "Owners", "-"]).exits(0);
     chair.line("meetings open Owners").exits(0);
@@ -105,8 +104,8 @@ fn a_secret_vote_that_is_too_heavy_is_refused_in_shares() {
 #[test]
 fn late_voters_run_offs_and_copied_rolls_keep_the_shares() {
     let server = Server::start("");
-    let office = Office { admin: server.administrator("ann@example.org") };
-    let (ann, ben) = (&office.admin, server.administrator("ben@example.org"));
+    let ann = server.administrator("ann@example.org");
+    let ben = server.administrator("ben@example.org");
     let create =
         "elections create --output json --open --proxies --candidate Ada --candidate Bob --candidate Cyd --majority simple";
     let created = |title: &str| ann.line(&format!("{create} --title {title}")).exits(0).json()["id"].as_str().unwrap().to_owned();
@@ -116,7 +115,7 @@ fn late_voters_run_offs_and_copied_rolls_keep_the_shares() {
     };
     let id = created("Chair");
     ann.with_stdin(&roll(&["40.25", "35.5"]), &["voters", "add", &id, "-"]).exits(0);
-    office.open(&id);
+    ann.open(&id);
 
     let late = |weight: &str| {
         ann.with_stdin(
@@ -130,11 +129,11 @@ fn late_voters_run_offs_and_copied_rolls_keep_the_shares() {
     let shares = (json!(10_575), json!(2));
     assert_eq!(units(&id), shares);
 
-    let links = office.links_as("ann@example.org", crate::support::server::PASSWORD, &id);
+    let links = ann.links(&id);
     for (owner, choice, votes) in [("1", "Ada", "40.25"), ("2", "Bob", "35.5"), ("3", "Cyd", "30")] {
         Person::at(&server.url).run(&["vote", &links[owner], "--choice", choice]).exits(0).says(&format!("your votes: {votes}\n"));
     }
-    office.close(&id);
+    ann.close(&id);
     let run_off = ann.json(&["elections", "run-off", &id, "--keep", "top-two"])["id"].as_str().unwrap().to_owned();
     assert_eq!(units(&run_off), shares);
     ann.run(&["meetings", "proxy", &run_off]).exits(0).says("A run-off then takes over those of the earlier round.");

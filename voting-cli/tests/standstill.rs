@@ -13,7 +13,7 @@ fn decides(person: &Person) -> Value {
 #[test]
 fn the_doctor_says_since_when_nothing_is_decided_and_when_it_goes_on() {
     let mut network = Deployment::start(voting(), 4, 1);
-    let admin = person(&network, 0, "admin@example.com", "adminpass");
+    let admin = person(&network, 0, "admin");
     assert_eq!(decides(&admin)["ok"], true);
 
     // Two of four are no quorum.

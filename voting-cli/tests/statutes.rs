@@ -3,7 +3,6 @@
 use serde_json::json;
 
 use crate::support::network::Network;
-use crate::support::office::Office;
 use crate::support::server::Server;
 use crate::support::{Ended, Person};
 
@@ -13,39 +12,38 @@ const PDF: &[u8] = b"%PDF-1.4\n%%EOF\n";
 pub(crate) const PHOTO: &[u8] = include_bytes!("../../voting-gateway/tests/photos/palette.png");
 const THREE_QUARTERS: &str = "Majority needed: At least three quarters of the votes cast";
 
-/// Starts a network whose office has imported the club's members.
-pub(crate) fn club() -> (Network, Office) {
+/// Starts a network whose administrator has imported the club's members.
+pub(crate) fn club() -> (Network, Person) {
     let network = Network::start();
-    let office = Office::of(&network);
-    office.admin.with_stdin(CLUB, &["members", "import", "-", "--group-by", "Section"]).exits(0);
-    (network, office)
+    let admin = network.person("admin");
+    admin.with_stdin(CLUB, &["members", "import", "-", "--group-by", "Section"]).exits(0);
+    (network, admin)
 }
 
 /// Creates an election with all members on its roll, and returns its id.
-pub(crate) fn draft(office: &Office, options: &str) -> String {
-    let created = office.admin.line(&format!("elections create --output json {options}")).exits(0).json();
+pub(crate) fn draft(admin: &Person, options: &str) -> String {
+    let created = admin.line(&format!("elections create --output json {options}")).exits(0).json();
     let id = created["id"].as_str().unwrap().to_owned();
-    office.admin.run(&["voters", "fill", &id, "--members"]).exits(0);
+    admin.run(&["voters", "fill", &id, "--members"]).exits(0);
     id
 }
 
 /// Returns a function by which a member, given by their number, votes from a machine of their own.
-pub(crate) fn booth(office: &Office, id: &str) -> impl Fn(u8, &str) -> Ended + use<> {
-    let (links, url) = (office.links(id), office.admin.url.clone());
+pub(crate) fn booth(admin: &Person, id: &str) -> impl Fn(u8, &str) -> Ended + use<> {
+    let (links, url) = (admin.links(id), admin.url.clone());
     move |member, choices| Person::at(&url).line(format!("vote {} {choices}", links[&member.to_string()]).trim_end())
 }
 
 #[test]
 fn a_motion_states_its_rule_and_is_carried_at_exactly_three_quarters_by_head() {
-    let (_network, office) = club();
-    let admin = &office.admin;
+    let (_network, admin) = club();
     // As Notepad saves it in Windows-1252.
     let (wording, pdf) = (admin.write("wording.txt", b"\xa7 5 is deleted.\r\n\tDues stay.\r\n"), admin.write("draft.pdf", PDF));
-    let id = draft(&office, &format!("--title Amend --motion --majority 3/4 --by-head --text-file {wording} --attach {pdf}"));
-    office.open(&id);
+    let id = draft(&admin, &format!("--title Amend --motion --majority 3/4 --by-head --text-file {wording} --attach {pdf}"));
+    admin.open(&id);
     let shown = admin.run(&["elections", "show", &id]).exits(0).says("(a motion)").says("3  Abstain").says(THREE_QUARTERS);
     shown.says("│ § 5 is deleted.\n   │ Dues stay.\n").says("attached: draft.pdf").says("One vote per person");
-    let vote = booth(&office, &id);
+    let vote = booth(&admin, &id);
     vote(1, "").exits(2).says("§ 5 is deleted.").says(THREE_QUARTERS).says("For, Against, Abstain");
     let told = vote(1, "--choice against").exits(0).says("Amend: Against").says("§ 5 is deleted.").says(THREE_QUARTERS);
     assert!(!told.stderr.contains("your votes:"), "{told:?}");
@@ -53,7 +51,7 @@ fn a_motion_states_its_rule_and_is_carried_at_exactly_three_quarters_by_head() {
     for member in 2..=4 {
         vote(member, "--choice For").exits(0);
     }
-    office.close(&id);
+    admin.close(&id);
 
     let bundle = admin.path("amend.bundle").display().to_string();
     admin.run(&["export", &id, "-o", &bundle]).exits(0);
@@ -69,8 +67,7 @@ fn a_motion_states_its_rule_and_is_carried_at_exactly_three_quarters_by_head() {
 
 #[test]
 fn voters_answer_only_their_own_questions_and_an_export_counts_like_the_election() {
-    let (_network, office) = club();
-    let admin = &office.admin;
+    let (_network, admin) = club();
     admin.write("ada.png", PHOTO);
     admin.write("ada.txt", "I row.");
     let ada = json!({ "name": "Ada", "photo_file": "ada.png", "statement_file": "ada.txt" });
@@ -79,7 +76,7 @@ fn voters_answer_only_their_own_questions_and_an_export_counts_like_the_election
         { "title": "Youth seat", "method": "plurality", "options": [ada, { "name": "Nobody" }], "reopen": 1, "audience": youth, "by_head": true },
         { "title": "Discharge", "motion": true, "majority": "simple", "audience": { "except": ["2"] } },
     ]});
-    let id = draft(&office, &format!("--file {}", admin.write("meeting.json", meeting.to_string())));
+    let id = draft(&admin, &format!("--file {}", admin.write("meeting.json", meeting.to_string())));
     let shown = admin
         .run(&["elections", "show", &id])
         .exits(0)
@@ -89,7 +86,7 @@ fn voters_answer_only_their_own_questions_and_an_export_counts_like_the_election
     admin.run(&["elections", "publish", &id]).exits(0).says("only 3 voters may answer `Youth seat`, so its result may reveal");
     admin.run(&["elections", "open", &id]).exits(0);
 
-    let vote = booth(&office, &id);
+    let vote = booth(&admin, &id);
     let listed = vote(4, "").exits(2).says("2. Discharge");
     assert!(!listed.stderr.contains("Youth seat"), "{listed:?}");
     vote(4, "--contest 1:Ada --contest 2:For").exits(2).says("not among those who may answer question 1");
@@ -97,7 +94,7 @@ fn voters_answer_only_their_own_questions_and_an_export_counts_like_the_election
     vote(2, "--choice Nobody").exits(0);
     vote(3, "--contest 1:Nobody --contest 2:For").exits(0);
     vote(4, "--choice For").exits(0);
-    office.close(&id);
+    admin.close(&id);
     admin.run(&["elections", "results", &id]).exits(0).says("1 seat stays vacant").says("The motion is rejected.");
 
     for (question, ballots, field, expected) in [("1", 3, "vacant_seats", json!(1)), ("2", 3, "carried", json!(false))] {
@@ -114,19 +111,18 @@ fn voters_answer_only_their_own_questions_and_an_export_counts_like_the_election
 
 #[test]
 fn a_question_that_too_few_answered_is_withheld() {
-    let (_network, office) = club();
-    let admin = &office.admin;
+    let (_network, admin) = club();
     let question = |title: &str| json!({ "title": title, "method": "plurality", "options": [{ "name": "Ada" }, { "name": "Bob" }], "by_head": true });
     let mut youth = question("Youth seat");
     youth["audience"] = json!({ "groups": [{ "column": "Section", "value": "Youth" }] });
     let sealing = json!({ "min_ballots": 2, "trustees": [{ "name": "The voting server" }] });
     let meeting = json!({ "title": "Meeting", "sealing": sealing, "contests": [question("Chair"), youth] });
-    let id = draft(&office, &format!("--file {}", admin.write("meeting.json", meeting.to_string())));
-    office.open(&id);
-    let vote = booth(&office, &id);
+    let id = draft(&admin, &format!("--file {}", admin.write("meeting.json", meeting.to_string())));
+    admin.open(&id);
+    let vote = booth(&admin, &id);
     vote(1, "--contest 1:Ada --contest 2:Bob").exits(0);
     vote(4, "--choice Ada").exits(0);
-    office.close(&id);
+    admin.close(&id);
     let bundle = admin.path("meeting.bundle").display().to_string();
     admin.run(&["export", &id, "-o", &bundle]).exits(0);
     for command in [&["elections", "results", id.as_str()][..], &["verify", bundle.as_str()]] {
@@ -138,8 +134,7 @@ fn a_question_that_too_few_answered_is_withheld() {
 
 #[test]
 fn wrong_files_and_groups_are_named_and_leave_no_draft() {
-    let (_network, office) = club();
-    let admin = &office.admin;
+    let (_network, admin) = club();
     let (notes, long) = (admin.write("notes.txt", "No PDF"), admin.write("long.txt", "x".repeat(20_001)));
     let create = |options: &str| admin.line(&format!("elections create --title Wrong --candidate Ada --candidate Bob {options}"));
     create(&format!("--attach {notes}")).exits(3).says("notes.txt").says("not a PDF");

@@ -59,8 +59,7 @@ fn a_server_and_its_voters_go_on_from_the_first_version() {
     at_home.json(&["receipt", "verify", &released("1/receipt.tlog-proof")]);
 
     let network = Network::on(folder.join("data"));
-    let [alice, bob, carol, admin] =
-        ["alice", "bob", "carol", "admin"].map(|name| network.person(&format!("{name}@example.com"), &format!("{name}pass")));
+    let [alice, bob, carol, admin] = ["alice", "bob", "carol", "admin"].map(|name| network.person(name));
     let listed = alice.json(&["elections", "list"]);
     let seen: Vec<_> =
         listed.as_array().unwrap().iter().map(|one| json!([one["title"], one["phase"], one["voted"], one["hasVoted"]])).collect();
@@ -81,8 +80,7 @@ fn a_server_and_its_voters_go_on_from_the_first_version() {
     bob.json(&["vote", "Board election", "--choice", "1"]);
     bob.json(&["vote", "Bicycle shed", "--choice", "Yes"]);
     carol.json(&["vote", "Bicycle shed", "--choice", "No", "--yes"]); // she began in a browser
-    admin.json(&["elections", "publish", "Old draft"]);
-    admin.json(&["elections", "open", "Old draft"]);
+    admin.publish_and_open("Old draft");
     alice.json(&["vote", "Old draft", "--choice", "Bob"]);
     for (title, ballots) in [("Board election", 3), ("Bicycle shed", 3), ("Old draft", 1), ("Old one", 1)] {
         assert_eq!(finished(&admin, title), ballots, "{title}");
@@ -143,7 +141,7 @@ fn a_network_of_the_first_version_that_was_killed_in_an_election_finishes_it() {
         assert_eq!(restored["restored"], values);
     };
     let mut network = Deployment::start_saved(voting(), |folder| unpack("1/network.tar.xz", folder), restore);
-    let admin = person(&network, 0, "admin@example.com", "adminpass");
+    let admin = person(&network, 0, "admin");
     // A gateway of that release may still be running, and could not read the newer samples.
     let elections = admin.json(&["elections", "list"]).to_string();
     assert!(elections.contains("Bicycle shed") && !elections.contains("Summer outing"), "{elections}");
@@ -160,10 +158,8 @@ fn a_network_of_the_first_version_that_was_killed_in_an_election_finishes_it() {
     holds((&network.urls()[0], &genesis().digest().to_string()), &admin, &file, &imported, BALLOTS, &noted);
 
     // This roll existed only in the backup.
-    for step in ["publish", "open"] {
-        admin.json(&["elections", step, "Old draft"]);
-    }
-    person(&network, 0, "bob@example.com", "bobpass").json(&["vote", "Old draft", "--choice", "Ada"]);
+    admin.publish_and_open("Old draft");
+    person(&network, 0, "bob").json(&["vote", "Old draft", "--choice", "Ada"]);
     assert_eq!(finished(&admin, "Old draft"), 1);
 
     network.kill(Part::Gateway(0));
@@ -175,10 +171,7 @@ fn a_network_of_the_first_version_that_was_killed_in_an_election_finishes_it() {
 
 /// Starts the server that was unpacked into `folder`, and returns it with its address.
 fn start(operator: &Person, folder: &Path) -> (Running, String) {
-    let mut server =
-        Running::start(operator, &["serve", "--config", &config(folder), "--listen", "127.0.0.1:0", "--output", "json"]);
-    let url = server.started()["url"].as_str().unwrap().to_owned();
-    (server, url)
+    Running::serve(operator, &config(folder))
 }
 
 fn config(folder: &Path) -> String {
@@ -206,9 +199,7 @@ fn a_server_of_ef10e48b_goes_on_with_its_chains_archives_and_trustees() {
     let (server, [admin, bob, carol]) = serve(&at_home, &folder, ["admin", "bob", "carol"]);
     assert_eq!(admin.json(&["elections", "show", "Cancelled"])["phase"], "cancelled");
     assert_eq!(bob.json(&["elections", "results", "Finished"])["contests"][0]["options"][0]["votes"], 4);
-    for step in ["publish", "open"] {
-        admin.json(&["elections", step, "Draft"]);
-    }
+    admin.publish_and_open("Draft");
     for title in ["Open", "Sealed and open", "On chain 1", "Draft"] {
         bob.json(&["vote", title, "--choice", "Bob"]);
     }
@@ -220,15 +211,13 @@ fn a_server_of_ef10e48b_goes_on_with_its_chains_archives_and_trustees() {
     for (title, ballots) in [("Open", 2), ("Sealed and open", 3), ("On chain 1", 2), ("Draft", 1), ("Finished", 3)] {
         assert_eq!(finished(&admin, title), ballots, "{title}");
     }
-    server.signal("TERM");
-    let ended = server.end().exits(0);
+    let ended = server.stop();
     // Only the archives have an older format. They are written anew from the ledger, once.
     let names_file = |line: &&str| line.contains("archive") || line.contains("ledger");
     assert!(ended.stderr.lines().filter(names_file).all(|line| line.contains("no archive of this version")), "{ended:?}");
     let (server, [bob]) = serve(&at_home, &folder, ["bob"]);
     assert_eq!(bob.json(&["elections", "results", "Finished"])["contests"][0]["options"][0]["votes"], 4);
-    server.signal("TERM");
-    assert_eq!(server.end().exits(0).stderr.lines().find(names_file), None, "all files were usable");
+    assert_eq!(server.stop().stderr.lines().find(names_file), None, "all files were usable");
 }
 
 #[test]

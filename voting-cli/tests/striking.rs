@@ -2,21 +2,20 @@
 //! last tie of a ranked count.
 
 use crate::support::Person;
-use crate::support::office::Office;
-use crate::support::server::{PASSWORD, Server};
+use crate::support::server::Server;
 
 #[test]
 fn two_people_strike_a_voter_and_the_chair_decides_the_tie_that_is_left() {
     let server = Server::start("");
-    let office = Office { admin: server.administrator("secretary@example.org") };
-    let (secretary, chair) = (&office.admin, server.administrator("chair@example.org"));
+    let secretary = server.administrator("secretary@example.org");
+    let chair = server.administrator("chair@example.org");
     let rules = secretary.write("rules.toml", "ties = [\"person\"]\n");
     let create = "elections create --title Board --open --candidate Ada --candidate Bob --striking --output json";
     let id = secretary.line(&format!("{create} --rules {rules}")).exits(0).json()["id"].as_str().unwrap().to_owned();
     secretary.with_stdin("Member no;Name\n1;Ann Lee\n2;Ben Ott\n3;Cy Young\n", &["voters", "add", &id, "-"]).exits(0);
     secretary.line("elections announce Board").exits(0).says("If you run this election alone, add a helper");
     secretary.line("elections open Board").exits(0);
-    let links = office.links_as("secretary@example.org", PASSWORD, &id);
+    let links = secretary.links(&id);
     let vote = |member: &str, choice: &str| {
         let phone = Person::at(&secretary.url);
         phone.run(&["vote", &links[member], "--choice", choice]).exits(0);
@@ -58,15 +57,14 @@ fn two_people_strike_a_voter_and_the_chair_decides_the_tie_that_is_left() {
 #[test]
 fn the_last_tie_of_a_ranked_count_asks_who_wins() {
     let server = Server::start("");
-    let office = Office { admin: server.administrator("secretary@example.org") };
-    let secretary = &office.admin;
+    let secretary = server.administrator("secretary@example.org");
     let rules = secretary.write("rules.toml", "ties = [\"person\"]\n");
     let create = "elections create --title Board --open --method instant-runoff --candidate Ada --candidate Bob --output json";
     let id = secretary.line(&format!("{create} --rules {rules}")).exits(0).json()["id"].as_str().unwrap().to_owned();
     secretary.with_stdin("Member no;Name\n1;Ann Lee\n2;Ben Ott\n", &["voters", "add", &id, "-"]).exits(0);
     secretary.line("elections announce Board").exits(0);
     secretary.line("elections open Board").exits(0);
-    let links = office.links_as("secretary@example.org", PASSWORD, &id);
+    let links = secretary.links(&id);
     for (member, first) in [("1", "Ada"), ("2", "Bob")] {
         Person::at(&secretary.url).run(&["vote", &links[member], "--rank", first]).exits(0);
     }

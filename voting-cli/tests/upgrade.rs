@@ -126,7 +126,7 @@ fn upgrades(founding: &[&str]) {
     // An old session stays valid, and ballots sealed by either version are decrypted together.
     carol.program = voting().to_owned();
     carol.json(&["vote", SEALED, "--choice", "Yes"]);
-    assert_eq!(finished(&person(&network, 0, "admin@example.com", "adminpass"), SEALED), 3);
+    assert_eq!(finished(&person(&network, 0, "admin"), SEALED), 3);
     alice.json(&["vote", "Board election", "--choice", "1"]);
     alice.json(&["receipt", "verify"]);
 

@@ -24,17 +24,13 @@ fn a_secret_election_over_tls_survives_a_failover_to_a_lagging_replica() {
     let user = MANUAL.split("ACL SETUSER ").nth(1).unwrap().split("```").next().unwrap();
     let mut network = Deployment::start_on_redis(voting(), RedisServers::cluster_with_tls(3, user), 1);
     network.until("the doctor to reach every server", |network| doctor(network, "redis")["detail"] == "6 servers are online");
-    let admin = person(&network, 0, "admin@example.com", "adminpass");
+    let admin = person(&network, 0, "admin");
     admin.line("elections create --title Treasurer --candidate Ada --candidate Bob").exits(0).says("secret");
     admin.with_stdin(ROLL, &["voters", "add", "Treasurer", "-"]).exits(0);
     admin.publish_and_open("Treasurer");
-    let links = admin.json(&["voters", "links", "Treasurer"]);
-    let url = network.urls()[0].clone();
     let id = admin.json(&["elections", "show", "Treasurer"])["id"].as_str().unwrap().to_owned();
-    let vote = |voter: usize, choice: &str| {
-        let link = format!("{url}/vote/{id}#{}", links["links"][voter]["code"].as_str().unwrap());
-        Person::at(&url).run(&["vote", &link, "--choice", choice])
-    };
+    let links: Vec<_> = admin.links(&id).into_values().collect();
+    let vote = |voter: usize, choice: &str| Person::at(&admin.url).run(&["vote", &links[voter], "--choice", choice]);
     vote(0, "Ada").exits(0);
     vote(1, "Bob").exits(0);
 
@@ -62,7 +58,7 @@ fn a_secret_election_over_tls_survives_a_failover_to_a_lagging_replica() {
     vote(5, "Ada").exits(0);
     vote(2, "Bob").exits(3).says("already_voted");
 
-    let admin = person(&network, 0, "admin@example.com", "adminpass");
+    let admin = person(&network, 0, "admin");
     admin.line("elections close Treasurer --wait 60").exits(0).says("is tallied");
     let results = admin.json(&["elections", "results", "Treasurer"]);
     let options = &results["contests"][0]["options"];
@@ -91,7 +87,7 @@ fn a_secret_election_over_tls_survives_a_failover_to_a_lagging_replica() {
 #[test]
 fn full_memory_is_a_trouble_and_is_not_blamed_on_the_authorities() {
     let network = Deployment::start_on_redis(voting(), RedisServers::single(), 1);
-    let admin = person(&network, 0, "admin@example.com", "adminpass");
+    let admin = person(&network, 0, "admin");
     let today = || admin.json(&["today"])["needs"].to_string();
     assert!(!today().contains("Redis"), "{}", today());
 
@@ -106,7 +102,7 @@ fn full_memory_is_a_trouble_and_is_not_blamed_on_the_authorities() {
 #[test]
 fn the_remedy_for_eviction_brings_back_an_evicted_index() {
     let network = Deployment::start_on_redis(voting(), RedisServers::single(), 1);
-    let admin = person(&network, 0, "admin@example.com", "adminpass");
+    let admin = person(&network, 0, "admin");
     let config = network.config(Part::Gateway(0)).display().to_string();
     let file = admin.path("accounts.backup").display().to_string();
     admin.run(&["backup", "create", "--config", &config, "-o", &file]).exits(0);

@@ -1,12 +1,11 @@
 //! The attendance list that may be kept after an erasure.
 
 use crate::support::network::Network;
-use crate::support::office::Office;
 
 #[test]
 fn the_list_for_the_files_says_who_attended_and_not_when() {
     let network = Network::start();
-    let admin = Office::of(&network).admin;
+    let admin = network.person("admin");
     admin.line("meetings create --title Spring --by-name --proxies 2").exits(0);
     admin.with_stdin("Member no,Name\n1,Ann\n2,Ben\n3,Cem\n4,Dan\n", &["voters", "add", "Spring", "-"]).exits(0);
     for step in ["open Spring", "proxy Spring 3 --holder 2", "check-in Spring 2 1", "check-out Spring 2"] {

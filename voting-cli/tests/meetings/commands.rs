@@ -9,7 +9,6 @@ use voting_gateway::testing::smtp::{MailServer, Treatment};
 use crate::credentials::{Authority, link_in};
 use crate::statutes::{club, draft};
 use crate::support::network::Network;
-use crate::support::office::Office;
 use crate::support::running::Running;
 use crate::support::terminal::typed;
 use crate::support::{Ended, Person};
@@ -23,9 +22,9 @@ pub(super) struct Member {
 }
 
 impl Member {
-    pub(super) fn all<const N: usize>(office: &Office, id: &str) -> [Self; N] {
-        let links = office.links(id);
-        std::array::from_fn(|at| Self { person: Person::at(&office.admin.url), link: links[&(at + 1).to_string()].clone() })
+    pub(super) fn all<const N: usize>(admin: &Person, id: &str) -> [Self; N] {
+        let links = admin.links(id);
+        std::array::from_fn(|at| Self { person: Person::at(&admin.url), link: links[&(at + 1).to_string()].clone() })
     }
 
     /// Runs a command in which LINK stands for the link.
@@ -48,9 +47,8 @@ fn votes_for(result: &Value, name: &str) -> Value {
 #[test]
 fn a_meeting_goes_from_its_draft_to_a_verified_bundle() {
     let network = Network::start();
-    let office = Office::of(&network);
-    let admin = &office.admin;
-    let id = spring(admin, "--quorum 1/2 --proxies 2");
+    let admin = network.person("admin");
+    let id = spring(&admin, "--quorum 1/2 --proxies 2");
     admin
         .line("meetings ask Spring --title Chair --candidate Ada --candidate Bob --candidate Cyd --majority simple --later")
         .exits(0);
@@ -64,7 +62,7 @@ fn a_meeting_goes_from_its_draft_to_a_verified_bundle() {
     admin.line("meetings list").exits(0).says("Spring");
     admin.line("paper mark Spring --voter 1").exits(3).says("paper belongs to each of its votes");
     admin.line("elections show Spring").exits(2).says("voting meetings show");
-    let [ann, ben, cem, dan, _, fay] = Member::all(&office, &id);
+    let [ann, ben, cem, dan, _, fay] = Member::all(&admin, &id);
 
     admin.line("meetings ask Spring --title Dues --motion --by-name --ahead").exits(0).says("open for early voting");
     fay.line("vote LINK --choice Against").exits(0).says("vote by name");
@@ -102,7 +100,7 @@ fn a_meeting_goes_from_its_draft_to_a_verified_bundle() {
         admin.line(&format!("meetings {step} Spring 1")).exits(2).says(ambiguous);
     }
     let cancel = ["meetings", "cancel-vote", "Spring", "1", "--reason", "Withdrawn"];
-    typed(admin, &cancel, &[("[y/N] ", "n\n")]).exits(2).says("the vote stays as it is");
+    typed(&admin, &cancel, &[("[y/N] ", "n\n")]).exits(2).says("the vote stays as it is");
     admin.line("meetings open-vote Spring 1").exits(0).says(ambiguous).says("secret, from the agenda");
     admin.line("meetings ask Spring --title Boat --motion").exits(3).says("vote_in_progress");
     ann.line("vote LINK --choice Ada --for Fay").exits(2).says("choose one of");
@@ -153,13 +151,12 @@ fn a_meeting_goes_from_its_draft_to_a_verified_bundle() {
 #[test]
 fn trustees_make_one_key_and_decrypt_each_vote_from_the_meetings_bundle() {
     let network = Network::start();
-    let office = Office::of(&network);
-    let admin = &office.admin;
+    let admin = network.person("admin");
     let trustees = [Person::at(&network.url), Person::at(&network.url)];
     let file = |trustee: &Person| trustee.path("key").display().to_string();
     let keys = trustees.each_ref().map(|it| it.json(&["trustee", "keygen", &file(it)])["public_key"].as_str().unwrap().to_owned());
     // The group is part of what the trustees' key is bound to.
-    let id = spring(admin, &format!("--proxies 1 --except 6 --trustee Gus={} --trustee Hal={} --threshold 2", keys[0], keys[1]));
+    let id = spring(&admin, &format!("--proxies 1 --except 6 --trustee Gus={} --trustee Hal={} --threshold 2", keys[0], keys[1]));
     admin.line("meetings announce Spring").exits(0).says("voting trustee ceremony");
     for ceremony in trustees.each_ref().map(|it| Running::start(it, &["trustee", "ceremony", &id, "--key", &file(it)])) {
         ceremony.end().exits(0);
@@ -167,7 +164,7 @@ fn trustees_make_one_key_and_decrypt_each_vote_from_the_meetings_bundle() {
     admin.line("meetings open Spring").exits(0);
     admin.line("meetings check-in Spring 1 2 3").exits(0);
     admin.line("meetings proxy Spring 3 --holder 1").exits(0);
-    let members: [Member; 3] = Member::all(&office, &id);
+    let members: [Member; 3] = Member::all(&admin, &id);
     // The first vote is held, because two people cast its three ballots. The trustees still get the bundle for the second.
     for (title, in_favour) in [("Boat", 2), ("Oars", 1)] {
         let is_held = title == "Boat";
@@ -193,8 +190,7 @@ fn trustees_make_one_key_and_decrypt_each_vote_from_the_meetings_bundle() {
 
 #[test]
 fn a_vote_is_limited_to_a_group_or_leaves_out_a_member_and_their_proxy_and_is_exported() {
-    let (_network, office) = club();
-    let admin = &office.admin;
+    let (_network, admin) = club();
     let created = admin.line("meetings create --output json --title Spring --proxies 2 --group Section=Youth --group-name Youth");
     let id = created.exits(0).json()["id"].as_str().unwrap().to_owned();
     admin.line("voters fill Spring --members").exits(0);
@@ -206,7 +202,7 @@ fn a_vote_is_limited_to_a_group_or_leaves_out_a_member_and_their_proxy_and_is_ex
     admin.line("meetings open Spring").exits(0);
     admin.line("meetings proxy Spring 5 --holder 4").exits(0);
     admin.line("meetings check-in Spring 1 2 4").exits(0);
-    let [ann, ben, _, dan] = Member::all(&office, &id);
+    let [ann, ben, _, dan] = Member::all(&admin, &id);
 
     admin.line("meetings open-vote Spring Discharge").exits(0).says("0 of 3");
     dan.line("vote LINK --choice For --for Eve").exits(2);
@@ -238,7 +234,7 @@ fn a_vote_is_limited_to_a_group_or_leaves_out_a_member_and_their_proxy_and_is_ex
 #[test]
 fn keys_that_were_made_offline_are_sent_as_links_for_the_whole_meeting() {
     let network = Network::start();
-    let admin = network.person("admin@example.com", "adminpass");
+    let admin = network.person("admin");
     let server = MailServer::with(Security::Starttls, |_, _| Treatment::Take);
     let authority = Authority::new(&network, &server, "Member no;Name;E-Mail\n17;Ann;ann@example.org\n18;Ben;\n");
     admin.line("meetings create --title Spring --starts 2099-05-04T12:00:00Z").exits(0);
@@ -274,18 +270,17 @@ fn keys_that_were_made_offline_are_sent_as_links_for_the_whole_meeting() {
 
 #[test]
 fn in_an_ordinary_election_a_member_who_votes_in_person_overrules_their_proxy() {
-    let (_network, office) = club();
-    let admin = &office.admin;
-    let id = draft(&office, "--title Treasurer --candidate Ada --candidate Bob --by-head --proxies");
-    office.open(&id);
+    let (_network, admin) = club();
+    let id = draft(&admin, "--title Treasurer --candidate Ada --candidate Bob --by-head --proxies");
+    admin.open(&id);
     admin.line("elections show Treasurer").exits(0).says("a member may hold 2");
-    let [ann, ben, _, dan] = Member::all(&office, &id);
+    let [ann, ben, _, dan] = Member::all(&admin, &id);
     ben.line("meetings proxy LINK --holder Ann").exits(0);
     admin.line("meetings proxy Treasurer 3 --holder 1").exits(0);
     dan.line("vote LINK --choice Bob --for Ben").exits(2).says("you represent nobody");
     assert_eq!(ann.line("vote LINK --choice Ada --for-all --output json").exits(0).json().as_array().unwrap().len(), 3);
     ben.line("vote LINK --choice Bob").exits(0).says("Your vote is recorded.");
-    office.close(&id);
+    admin.close(&id);
     let result = admin.json(&["elections", "results", &id]);
     assert_eq!((votes_for(&result, "Ada"), votes_for(&result, "Bob")), (json!(2), json!(1)));
     let bundle = admin.path("bundle").display().to_string();

@@ -3,19 +3,17 @@
 use super::commands::Member;
 use crate::support::Person;
 use crate::support::network::Network;
-use crate::support::office::Office;
 
 const ROLL: &str = "Member no;Name\n1;Ann\n2;Ben\n3;Kim Lund\n4;Kim Lund\n5;Eve\n";
 
 #[test]
 fn proxies_go_to_a_namesake_the_chair_or_an_outsider_and_can_be_declined() {
     let network = Network::start();
-    let office = Office::of(&network);
-    let admin = &office.admin;
+    let admin = network.person("admin");
     let created = admin.json(&["meetings", "create", "--title", "Spring", "--by-name", "--proxies", "3", "--outside-holders"]);
     admin.with_stdin(ROLL, &["voters", "add", "Spring", "-"]).exits(0);
     admin.line("meetings open Spring").exits(0).says("need not be members");
-    let [ann, ben, kim, other_kim, eve] = Member::all(&office, created["id"].as_str().unwrap());
+    let [ann, ben, kim, other_kim, eve] = Member::all(&admin, created["id"].as_str().unwrap());
 
     let grant = |name: &str| ann.person.run(&["meetings", "proxy", &ann.link, "--holder", name]);
     grant("Kim Lund").exits(2).says("Kim Lund (3)").says("Kim Lund (4)");

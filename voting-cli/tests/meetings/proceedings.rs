@@ -8,7 +8,6 @@ use voting_core::Timestamp;
 
 use super::commands::{Member, spring};
 use crate::support::network::Network;
-use crate::support::office::Office;
 use crate::support::terminal::typed;
 use crate::support::{Person, eventually};
 
@@ -17,25 +16,24 @@ const PDF: &str = "%PDF-1.4\n%%EOF\n";
 #[test]
 fn a_meeting_goes_from_its_notice_through_an_adjournment_to_its_minutes_and_its_copy() {
     let network = Network::start();
-    let office = Office::of(&network);
-    let admin = &office.admin;
+    let admin = network.person("admin");
     let rules = "--by-name --quorum 1/2 --second-call-quorum any --casting-vote";
-    let id = spring(admin, &format!("{rules} --place Hall --starts 2099-05-04T12:00:00Z"));
-    prepare_the_agenda(admin);
+    let id = spring(&admin, &format!("{rules} --place Hall --starts 2099-05-04T12:00:00Z"));
+    prepare_the_agenda(&admin);
     admin.line("meetings mail Spring --notice").exits(3).says("announce it first");
     admin.line("meetings announce Spring").exits(0).says("to mail the notice: voting voters invite");
-    let [ann, ben, _, _, _, fay] = Member::all(&office, &id);
-    send_the_notice(admin, &fay);
+    let [ann, ben, _, _, _, fay] = Member::all(&admin, &id);
+    send_the_notice(&admin, &fay);
     for title in ["Boat", "Dues"] {
         admin.line(&format!("meetings open-vote Spring {title} --ahead")).exits(0);
         fay.line(&format!("vote LINK --vote {title} --choice For")).exits(0);
     }
-    adjourn_and_resume(admin);
+    adjourn_and_resume(&admin);
     admin.line("meetings check-in Spring 1 2 cem").exits(0).says("Cem");
-    amend(admin, &ann, &ben);
-    decide(admin);
-    write_the_minutes(admin);
-    copy(admin);
+    amend(&admin, &ann, &ben);
+    decide(&admin);
+    write_the_minutes(&admin);
+    copy(&admin);
     let bundle = admin.path("spring.bundle").display().to_string();
     admin.line(&format!("export Spring -o {bundle}")).exits(0);
     let verified = admin.line(&format!("verify {bundle}")).exits(0).says("on the motion of vote 1 as amended");
@@ -113,9 +111,8 @@ fn adjourn_and_resume(admin: &Person) {
 #[test]
 fn a_chair_is_warned_of_reversed_sides_and_none_of_the_above() {
     let network = Network::start();
-    let office = Office::of(&network);
-    let admin = &office.admin;
-    spring(admin, "--by-name");
+    let admin = network.person("admin");
+    spring(&admin, "--by-name");
     let ask = |rest: &str| admin.line(&format!("meetings ask Spring --later {rest}"));
     ask("--title Shed --motion --candidate No --candidate Yes").exits(0).says("`Yes` now comes before `No`");
     ask("--title Board --seats 2 --candidate Ada --candidate Bob --candidate No").exits(0).says("“No” can win several seats");
@@ -204,9 +201,8 @@ fn copy(admin: &Person) {
 #[test]
 fn each_question_of_a_vote_gets_its_run_off_and_nobody_gets_two_offices() {
     let network = Network::start();
-    let office = Office::of(&network);
-    let admin = &office.admin;
-    let id = spring(admin, "--by-name");
+    let admin = network.person("admin");
+    let id = spring(&admin, "--by-name");
     let tied = |title: &str, names: &[&str], rules: serde_json::Value| {
         let options: Vec<_> = names.iter().map(|name| json!({"name": name})).collect();
         json!({"title": title, "method": "plurality", "options": options, "ties": "fail", "rules": rules})
@@ -220,7 +216,7 @@ fn each_question_of_a_vote_gets_its_run_off_and_nobody_gets_two_offices() {
     for step in ["announce Spring", "open Spring", "check-in Spring 1 2", "open-vote Spring Officers"] {
         admin.line(&format!("meetings {step}")).exits(0);
     }
-    let [ann, ben] = Member::all(&office, &id);
+    let [ann, ben] = Member::all(&admin, &id);
     ann.line("vote LINK --question 1:Ada --question 2:Ada").exits(0);
     ben.line("vote LINK --question 1:Bob --question 2:Cyd").exits(0);
     admin.line("meetings close-vote Spring").exits(0);
@@ -238,16 +234,15 @@ fn each_question_of_a_vote_gets_its_run_off_and_nobody_gets_two_offices() {
 #[test]
 fn a_chair_is_told_what_the_rules_leave_out_and_an_auditor_what_stands_in_the_end() {
     let network = Network::start();
-    let office = Office::of(&network);
-    let admin = &office.admin;
-    let id = spring(admin, "--by-name --casting-vote");
+    let admin = network.person("admin");
+    let id = spring(&admin, "--by-name --casting-vote");
     let ask = |rest: &str| admin.line(&format!("meetings ask Spring {rest}")).exits(0);
     let no_casting_vote = "The chair has no casting vote on “Council”.";
     ask("--later --title Council --method dhondt --seats 3 --candidate Red --candidate Blue").says(no_casting_vote);
     ask("--later --title Statutes --by-head --motion --majority 3/4");
     admin.line("meetings announce Spring").exits(0);
     admin.line("meetings notice Spring").exits(0).says(no_casting_vote);
-    let [ann, ..]: [Member; 6] = Member::all(&office, &id);
+    let [ann, ..]: [Member; 6] = Member::all(&admin, &id);
     admin.line("meetings open Spring").exits(0);
     admin.line("meetings check-in Spring 1 2 3").exits(0);
     admin.line("meetings open-vote Spring Statutes").exits(0);
@@ -277,11 +272,10 @@ fn a_chair_is_told_what_the_rules_leave_out_and_an_auditor_what_stands_in_the_en
 #[test]
 fn a_chair_is_warned_before_a_tie_is_given_away_or_left_undecided() {
     let network = Network::start();
-    let office = Office::of(&network);
-    let admin = &office.admin;
-    let id = spring(admin, "--casting-vote");
+    let admin = network.person("admin");
+    let id = spring(&admin, "--casting-vote");
     admin.line("meetings announce Spring").exits(0);
-    let [ann, ben, ..]: [Member; 6] = Member::all(&office, &id);
+    let [ann, ben, ..]: [Member; 6] = Member::all(&admin, &id);
     admin.line("meetings open Spring").exits(0);
     admin.line("meetings check-in Spring 1 2 3").exits(0);
     for question in ["--title Flag --by-name", "--title Boat"] {
@@ -292,7 +286,7 @@ fn a_chair_is_warned_before_a_tie_is_given_away_or_left_undecided() {
     }
     admin.line("meetings announce-vote Spring").exits(0);
     let casting: Vec<_> = "meetings decide Spring Boat --by casting-vote --carried".split(' ').collect();
-    typed(admin, &casting, &[("[y/N] ", "n\n")]).exits(2).says("may show how members voted").says("nothing was recorded");
+    typed(&admin, &casting, &[("[y/N] ", "n\n")]).exits(2).says("may show how members voted").says("nothing was recorded");
 
     admin.line("meetings ask Spring --title Board --seats 2 --candidate Ada --candidate Bob --candidate Cyd").exits(0);
     ann.line("vote LINK --choice Ada").exits(0);

@@ -2,17 +2,15 @@
 
 use super::commands::{Member, spring};
 use crate::support::network::Network;
-use crate::support::office::Office;
 
 #[test]
 fn a_recount_tells_all_members_from_those_present() {
     let network = Network::start();
-    let office = Office::of(&network);
-    let admin = &office.admin;
-    let id = spring(admin, "--by-name");
+    let admin = network.person("admin");
+    let id = spring(&admin, "--by-name");
     admin.line("meetings open Spring").exits(0);
     admin.line("meetings check-in Spring 1 2 3 4").exits(0);
-    let members: [Member; 3] = Member::all(&office, &id);
+    let members: [Member; 3] = Member::all(&admin, &id);
     for (base, roll, is_carried) in [("entitled", "--roll 6", false), ("present", "--roll 4", true)] {
         let rules = admin.write("two-thirds.toml", format!("conditions = [{{ measure = 'votes', needs = '2/3', of = '{base}' }}]"));
         admin.line(&format!("meetings ask Spring --title {base} --motion --rules {rules}")).exits(0);

@@ -2,13 +2,11 @@
 
 use super::commands::spring;
 use crate::support::network::Network;
-use crate::support::office::Office;
 
 #[test]
 fn meetings_take_the_verbs_of_elections_and_elections_those_of_meetings() {
     let network = Network::start();
-    let office = Office::of(&network);
-    let admin = &office.admin;
+    let admin = network.person("admin");
 
     admin.line("elections create --title Roof --candidate Ada --candidate Bob --seats 1 --timing fixed --members-only").exits(0);
     admin.line("meetings delete Roof").exits(2).says("no meeting `Roof`");
@@ -25,7 +23,7 @@ fn meetings_take_the_verbs_of_elections_and_elections_those_of_meetings() {
     admin.line("meetings create --title Winter").exits(0);
     admin.line("meetings delete Winter").exits(0).says("is deleted");
 
-    spring(admin, "--proxies 1");
+    spring(&admin, "--proxies 1");
     admin.line("meetings visibility Spring --members-only").exits(0).says("members only");
     admin.line("meetings ask Spring --title Keeper --candidate Ada --candidate Bbo --candidate Cem --later").exits(0);
     admin.line("meetings open Spring").exits(0);

@@ -3,7 +3,6 @@
 use super::commands::{Member, spring};
 use crate::support::Person;
 use crate::support::network::Network;
-use crate::support::office::Office;
 use crate::support::server::{PASSWORD, Server};
 
 #[test]
@@ -36,11 +35,10 @@ fn the_door_checks_in_and_gets_no_links_and_a_teller_only_counts() {
 #[test]
 fn mailing_the_results_warns_of_a_vote_that_is_still_held() {
     let network = Network::start();
-    let office = Office::of(&network);
-    let admin = &office.admin;
-    let id = spring(admin, "");
+    let admin = network.person("admin");
+    let id = spring(&admin, "");
     admin.line("meetings open Spring").exits(0);
-    let [ann] = Member::all(&office, &id);
+    let [ann] = Member::all(&admin, &id);
     ann.line("meetings check-in LINK").exits(0);
     admin.line("meetings ask Spring --title Boat --motion").exits(0);
     ann.line("vote LINK --choice For").exits(0);

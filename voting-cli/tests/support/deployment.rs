@@ -13,9 +13,9 @@ pub(crate) fn voting() -> &'static Path {
     Path::new(env!("CARGO_BIN_EXE_voting"))
 }
 
-/// Returns a user who is signed in at a gateway.
-pub(crate) fn person(network: &Deployment, gateway: usize, email: &str, password: &str) -> Person {
-    Person::signed_in_at(&network.urls()[gateway], email, password)
+/// Returns a user of the demonstration who is signed in at a gateway.
+pub(crate) fn person(network: &Deployment, gateway: usize, name: &str) -> Person {
+    Person::of_demo(&network.urls()[gateway], name)
 }
 
 /// Stops the authorities, and asserts that their ledgers agree and contain every acknowledged ballot.

@@ -6,7 +6,7 @@ pub(crate) mod club;
 pub(crate) mod deployment;
 pub(crate) mod history;
 pub(crate) mod network;
-pub(crate) mod office;
+mod office;
 #[path = "../../../voting-gateway/tests/support/passkey.rs"]
 #[expect(dead_code, reason = "the passkey of the gateway's own suite")]
 mod passkey;
@@ -464,6 +464,11 @@ pub(crate) struct Ended {
 }
 
 impl Ended {
+    pub(crate) fn of(output: std::process::Output) -> Self {
+        let text = |bytes| String::from_utf8(bytes).unwrap();
+        Self { code: output.status.code().unwrap_or(-1), stdout: text(output.stdout), stderr: text(output.stderr) }
+    }
+
     /// The one JSON value on stdout.
     pub(crate) fn json(&self) -> Value {
         serde_json::from_str(&self.stdout).unwrap_or_else(|error| panic!("stdout is not JSON: {error}\n{self:#?}"))
@@ -503,7 +508,13 @@ impl Person {
 
     /// Signed in as Alice.
     pub(crate) fn signed_in(stub: &Stub) -> Self {
-        Self::signed_in_at(&stub.url, "alice@example.com", "alicepass")
+        Self::of_demo(&stub.url, "alice")
+    }
+
+    /// Signed in with an account of the demonstration: `admin`, `alice`, `bob` or `carol`.
+    #[track_caller]
+    pub(crate) fn of_demo(url: &str, name: &str) -> Self {
+        Self::signed_in_at(url, &format!("{name}@example.com"), &format!("{name}pass"))
     }
 
     #[track_caller]
@@ -574,12 +585,7 @@ impl Person {
     }
 
     pub(crate) fn with_stdin(&self, stdin: &str, args: &[&str]) -> Ended {
-        let output = self.command().args(args).write_stdin(stdin).output().unwrap();
-        Ended {
-            code: output.status.code().unwrap_or(-1),
-            stdout: String::from_utf8(output.stdout).unwrap(),
-            stderr: String::from_utf8(output.stderr).unwrap(),
-        }
+        Ended::of(self.command().args(args).write_stdin(stdin).output().unwrap())
     }
 
     /// Returns the files in the state directory whose names end with `ending`.

@@ -1,10 +1,7 @@
 //! A whole network in a process of its own.
 
-use std::io::{BufRead as _, BufReader};
 use std::path::PathBuf;
-use std::process::{Child, Stdio};
 
-use serde_json::Value;
 use voting_cluster::EmbeddedConfig;
 use voting_cluster::clock::SystemClock;
 use voting_cluster::embedded::Identity;
@@ -12,133 +9,108 @@ use voting_cluster::testing::deployment::read_record;
 use voting_cluster::testing::history::{Record, Violation};
 use voting_core::epoch::Genesis;
 
-use super::{Person, nobody};
+use super::running::Running;
+use super::{Person, nobody, text};
 
 /// A network in a process of its own, stopped when dropped.
 pub(crate) struct Network {
-    process: Child,
+    // Before the setup, so that the process ends before its folder is deleted.
+    running: Running,
     pub(crate) url: String,
     pub(crate) genesis: String,
-    data: Option<PathBuf>,
-    /// The key of the witness that its gateway accepts, also after a restart.
-    witness: Option<String>,
+    setup: Setup,
+}
+
+/// All that starts a network, or starts it again at the same address.
+pub(crate) struct Setup {
     home: Person,
+    data: Option<PathBuf>,
+    port: String,
+    options: Vec<String>,
+}
+
+impl Setup {
+    pub(crate) fn start(mut self) -> Network {
+        let mut args = vec!["dev", "--port", self.port.as_str(), "--output", "json"];
+        args.extend(self.options.iter().map(String::as_str));
+        match &self.data {
+            Some(data) => args.extend(["--data", text(data)]),
+            None => args.push("--ephemeral"),
+        }
+        let mut running = Running::start(&self.home, &args);
+        let started = running.started();
+        let url = started["url"].as_str().unwrap().to_owned();
+        url.rsplit_once(':').unwrap().1.clone_into(&mut self.port);
+        Network { running, url, genesis: started["genesis"].as_str().unwrap().to_owned(), setup: self }
+    }
+
+    fn new() -> Self {
+        Self { home: Person::at(&nobody()), data: None, port: "0".to_owned(), options: Vec::new() }
+    }
 }
 
 impl Network {
     /// Starts a network that stores nothing on disk.
     pub(crate) fn start() -> Self {
-        Self::spawn(None, "0", Person::at(&nobody()))
+        Setup::new().start()
     }
 
     /// A network that can be killed and started again.
     pub(crate) fn durable() -> Self {
-        let home = Person::at(&nobody());
-        Self::spawn(Some(home.path("network")), "0", home)
+        Self::durable_with(&[])
+    }
+
+    /// Like [`Self::durable`], with further options of `voting dev`.
+    pub(crate) fn durable_with(options: &[&str]) -> Self {
+        let mut setup = Setup::new();
+        setup.data = Some(setup.home.path("network"));
+        setup.options = options.iter().map(|option| (*option).to_owned()).collect();
+        setup.start()
     }
 
     /// Starts a network from an existing data folder.
     pub(crate) fn on(data: PathBuf) -> Self {
-        Self::spawn(Some(data), "0", Person::at(&nobody()))
+        Setup { data: Some(data), ..Setup::new() }.start()
     }
 
     /// Kills the process and starts another with the same data at the same address.
-    pub(crate) fn kill_and_restart(mut self) -> Self {
-        self.stop();
-        let port = self.url.rsplit_once(':').unwrap().1.to_owned();
-        let home = std::mem::replace(&mut self.home, Person::at(&nobody()));
-        let witness: Vec<_> = self.witness.iter().flat_map(|key| ["--witness", key]).collect();
-        Self::spawn_with(self.data.clone(), &port, home, &witness)
+    pub(crate) fn kill_and_restart(self) -> Self {
+        self.stopped().start()
     }
 
-    /// Starts a network whose gateway accepts this witness.
-    pub(crate) fn witnessed(key: &str) -> Self {
-        let home = Person::at(&nobody());
-        Self::spawn_with(Some(home.path("network")), "0", home, &["--witness", key])
-    }
-
-    /// Starts a durable network with this many chains.
-    pub(crate) fn on_chains(count: u16) -> Self {
-        let home = Person::at(&nobody());
-        Self::spawn_with(Some(home.path("network")), "0", home, &["--chains", &count.to_string()])
-    }
-
-    fn spawn(data: Option<PathBuf>, port: &str, home: Person) -> Self {
-        Self::spawn_with(data, port, home, &[])
-    }
-
-    fn spawn_with(data: Option<PathBuf>, port: &str, home: Person, args: &[&str]) -> Self {
-        let mut command = std::process::Command::new(assert_cmd::cargo::cargo_bin!("voting"));
-        command.env_clear().env("VOTING_STATE_DIR", home.state_dir()).args(["dev", "--port", port, "--output", "json"]).args(args);
-        match &data {
-            Some(dir) => command.arg("--data").arg(dir),
-            None => command.arg("--ephemeral"),
-        };
-        let mut process = command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn().unwrap();
-        let mut text = String::new();
-        let mut lines = BufReader::new(process.stdout.take().unwrap()).lines();
-        let started: Value = loop {
-            text.push_str(&lines.next().expect("it ended before it had started").unwrap());
-            if let Ok(value) = serde_json::from_str(&text) {
-                break value;
-            }
-        };
-        let field = |name: &str| started[name].as_str().unwrap().to_owned();
-        let witness = args.iter().skip_while(|arg| **arg != "--witness").nth(1).map(|key| (*key).to_owned());
-        Self { process, url: field("url"), genesis: field("genesis"), data, witness, home }
+    /// Kills the process. Its data stays for as long as the result does.
+    pub(crate) fn stopped(self) -> Setup {
+        drop(self.running);
+        self.setup
     }
 
     /// Returns the process id.
     pub(crate) fn process(&self) -> u32 {
-        self.process.id()
+        self.running.id()
     }
 
-    fn stop(&mut self) {
-        let _ = self.process.kill(); // it may have ended already
-        let _ = self.process.wait();
+    /// Returns a signed-in user of the demonstration.
+    pub(crate) fn person(&self, name: &str) -> Person {
+        Person::of_demo(&self.url, name)
     }
 
-    /// Returns a signed-in user.
-    pub(crate) fn person(&self, email: &str, password: &str) -> Person {
-        Person::signed_in_at(&self.url, email, password)
-    }
-}
-
-/// A network that was killed and keeps its data.
-pub(crate) struct Stopped(Network);
-
-impl Stopped {
-    /// Starts it again at the same address.
-    pub(crate) fn restart(self) -> Network {
-        self.0.kill_and_restart()
-    }
-}
-
-impl Network {
     /// Returns the data folder of a durable network.
     pub(crate) fn data(&self) -> PathBuf {
-        self.data.clone().unwrap()
+        self.setup.data.clone().unwrap()
     }
 
-    /// Kills the process.
-    pub(crate) fn stopped(mut self) -> Stopped {
-        self.stop();
-        Stopped(self)
+    /// Returns the genesis and the keys of a durable network.
+    pub(crate) fn identity(&self) -> Identity {
+        Identity::load_or_found(&self.data(), &EmbeddedConfig::default(), &SystemClock::new()).unwrap()
     }
 
     /// Kills the process, and reads what its authorities have on disk.
-    pub(crate) fn records(mut self) -> (Genesis, Result<Vec<Record>, Violation>) {
-        self.stop();
-        let data = self.data.clone().unwrap();
-        let genesis = Identity::load_or_found(&data, &EmbeddedConfig::default(), &SystemClock::new()).unwrap().genesis;
+    pub(crate) fn records(self) -> (Genesis, Result<Vec<Record>, Violation>) {
+        let data = self.data();
+        let genesis = self.identity().genesis;
+        let _stopped = self.stopped();
         let names = genesis.epoch.authorities.iter().map(|authority| authority.name.as_str());
         let records = names.map(|name| read_record(&data.join(format!("{name}.redb")), &genesis, name)).collect();
         (genesis, records)
-    }
-}
-
-impl Drop for Network {
-    fn drop(&mut self) {
-        self.stop();
     }
 }

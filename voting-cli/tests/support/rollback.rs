@@ -26,7 +26,7 @@ impl Snapshot {
         let stopped = network.stopped();
         let made_at = SystemClock::new().now();
         copy_folder(&data, &dir.path().join("data"));
-        (Self { dir, made_at }, stopped.restart())
+        (Self { dir, made_at }, stopped.start())
     }
 
     /// Puts the data back, and records a restore in `election` that may have lost ballots.
@@ -48,7 +48,7 @@ impl Snapshot {
         std::fs::remove_dir_all(&data).unwrap();
         copy_folder(&self.dir.path().join("data"), &data);
         then(&data);
-        stopped.restart()
+        stopped.start()
     }
 }
 

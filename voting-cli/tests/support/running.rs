@@ -33,30 +33,38 @@ impl Running {
         Self { child, stdout, stderr }
     }
 
+    /// Starts `voting serve` on any free port, and returns it with its address.
+    pub(crate) fn serve(operator: &Person, config: &str) -> (Self, String) {
+        let mut server = Self::start(operator, &["serve", "--config", config, "--listen", "127.0.0.1:0", "--output", "json"]);
+        let url = server.started()["url"].as_str().unwrap().to_owned();
+        (server, url)
+    }
+
     /// Waits for the startup message and returns it.
     pub(crate) fn started(&mut self) -> Value {
+        self.watch(self.stdout.clone(), |said| serde_json::from_str(said).ok())
+    }
+
+    /// Waits for a line on stderr that contains `text`, and returns the rest of that line.
+    pub(crate) fn wait_for(&mut self, text: &str) -> String {
+        self.watch(self.stderr.clone(), |said| Some(said.split_once(text)?.1.split_once('\n')?.0.trim().to_owned()))
+    }
+
+    /// Reads one of its outputs until `find` finds something in it.
+    fn watch<T>(&mut self, output: PathBuf, find: impl Fn(&str) -> Option<T>) -> T {
         let since = Instant::now();
         loop {
-            let said = std::fs::read_to_string(&self.stdout).unwrap();
-            if let Ok(started) = serde_json::from_str(&said) {
-                return started;
+            let said = std::fs::read_to_string(&output).unwrap();
+            if let Some(found) = find(&said) {
+                return found;
             }
             assert!(!self.has_ended() && since.elapsed() < PATIENCE, "it says {said:?}");
             std::thread::sleep(Duration::from_millis(20)); // poll interval
         }
     }
 
-    /// Waits for a line on stderr that contains `text`, and returns the rest of that line.
-    pub(crate) fn wait_for(&mut self, text: &str) -> String {
-        let since = Instant::now();
-        loop {
-            let said = std::fs::read_to_string(&self.stderr).unwrap();
-            if let Some((rest, _)) = said.split_once(text).and_then(|(_, rest)| rest.split_once('\n')) {
-                return rest.trim().to_owned();
-            }
-            assert!(!self.has_ended() && since.elapsed() < PATIENCE, "it says {said:?}");
-            std::thread::sleep(Duration::from_millis(20)); // poll interval
-        }
+    pub(crate) fn id(&self) -> u32 {
+        self.child.id()
     }
 
     /// Whether the process has exited.
@@ -66,7 +74,7 @@ impl Running {
 
     /// Sends the named signal. The process may already have exited.
     pub(crate) fn signal(&self, name: &str) {
-        let sent = std::process::Command::new("kill").args([&format!("-{name}"), &self.child.id().to_string()]).output();
+        let sent = std::process::Command::new("kill").args([&format!("-{name}"), &self.id().to_string()]).output();
         sent.expect("kill can be run");
     }
 
@@ -75,6 +83,13 @@ impl Running {
         let status = self.child.wait().unwrap();
         let read = |path: &PathBuf| std::fs::read_to_string(path).unwrap();
         Ended { code: status.code().unwrap_or(-1), stdout: read(&self.stdout), stderr: read(&self.stderr) }
+    }
+
+    /// Asks the process to end, and asserts that it ends well.
+    #[track_caller]
+    pub(crate) fn stop(self) -> Ended {
+        self.signal("TERM");
+        self.end().exits(0)
     }
 
     /// Waits until the person's import has receipts for this many ballots.

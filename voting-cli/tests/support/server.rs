@@ -51,8 +51,7 @@ impl Server {
 
     /// Stops the process gracefully, and returns its operator, who owns its folder.
     pub(crate) fn stop(self) -> Person {
-        self.running.signal("TERM");
-        self.running.end().exits(0);
+        self.running.stop();
         self.home
     }
 

@@ -14,10 +14,5 @@ pub(crate) fn typed(person: &Person, args: &[&str], answers: &[(&str, &str)]) ->
     python.arg("-B").arg(script).arg(person.state_dir()).args([&person.url, &json!(answers).to_string()]);
     python.arg("/usr/bin/env").args(person.env.iter().map(|(name, value)| format!("{name}={value}")));
     let output = python.arg(assert_cmd::cargo::cargo_bin!("voting")).args(args).output();
-    let output = output.expect("python3 cannot be run; install it with: apt-get install -y python3");
-    Ended {
-        code: output.status.code().unwrap_or(-1),
-        stdout: String::from_utf8(output.stdout).unwrap(),
-        stderr: String::from_utf8(output.stderr).unwrap(),
-    }
+    Ended::of(output.expect("python3 cannot be run; install it with: apt-get install -y python3"))
 }
