@@ -3,38 +3,30 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
-import { genesis as genesisCodec } from '../ballot/genesis.js';
 import { vectors } from '../ballot/testing.js';
 import { type Bundle, readBundle } from './bundle.js';
-import { chainOf } from './election.js';
 import { decodeEntry, electionOf } from './entries.js';
 import { counted, verifyResult } from './everything.js';
 import { Fault } from './fault.js';
-import { digestOf, digestOfParts } from './hashing.js';
-import { checkVotesAreHome, replayLedger } from './ledger.js';
+import { digestOfParts } from './hashing.js';
+import { checkVotesAreHome } from './ledger.js';
 import { MeetingReplay } from './meeting.js';
 import { countSummary } from './outcomes.js';
 import { checkDecidedTies, recount } from './recount.js';
 import { compareRecount } from './result.js';
-import { counter } from './testing.js';
+import { counter, expectedOf, quiet, replayed } from './testing.js';
 
 const ROOT = join(import.meta.dirname, '../../../../..');
 const VECTORS = 'voting-core/tests/vectors';
-const quiet = async (): Promise<void> => undefined;
 
 function filesIn(folder: string, ending: string): string[] {
   const names = readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' });
   return names.filter((name) => name.endsWith(ending)).map((name) => `${folder}/${name}`);
 }
 
-function expected({ opening }: Bundle) {
-  const genesis = digestOf('voting/genesis/v1', genesisCodec, opening.genesis);
-  return { id: opening.election, genesis, chain: chainOf(genesis, opening.partition) };
-}
-
 /** Verifies a bundle with all its votes, and expects a recount of whatever is certified. */
 async function verify(bundle: Bundle): Promise<void> {
-  const replay = await replayLedger(bundle, expected(bundle), quiet);
+  const replay = await replayed(bundle);
   for (const one of replay instanceof MeetingReplay ? [replay, ...replay.votes.values()] : []) {
     const { certified } = await verifyResult(one, bundle, async () => null, quiet, counter());
     expect(countSummary(one, certified, counter()).isRecounted).toBe(one.report !== null);
@@ -60,7 +52,7 @@ interface Fork {
 async function judge(bundle: Bundle, { after, entries }: Fork): Promise<string> {
   const { genesis, election } = bundle.opening;
   const officers = new Set(genesis.officers.map(({ key }) => key));
-  const replay = new MeetingReplay(election, expected(bundle).chain, officers, { number: 0, of: 1 });
+  const replay = new MeetingReplay(election, expectedOf(bundle).chain, officers, { number: 0, of: 1 });
   const before = bundle.blocks.slice(0, after).map(({ items }) => items.flatMap((item) => ('own' in item ? [item.own] : [])));
   const forked = entries.map((entry) => Buffer.from(entry, 'base64'));
   try {

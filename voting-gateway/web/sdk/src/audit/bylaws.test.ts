@@ -8,11 +8,9 @@ import type { Bylaws } from '../bylaws/types.js';
 import { NO_TERMS, type Terms } from '../sealing/charter.js';
 import { open, seal, verify, verifyBatch } from '../sealing/index.js';
 import type { Determination } from './determinations.js';
-import { verifyEverything } from './everything.js';
 import { reportDigest } from './report.js';
-import { definitionOf, loadCounter, pseudonymOf, World } from './testing.js';
+import { definitionOf, PLAIN, pseudonymOf, World } from './testing.js';
 
-const [PLAIN] = definitionOf().contests as [DefinedContest];
 const BOARD: DefinedContest = {
   ...PLAIN,
   title: 'Board',
@@ -50,19 +48,15 @@ class Club extends World {
     return this;
   }
 
-  async verified() {
-    return (await verifyEverything(this.request(), this.gateway(), async () => undefined, loadCounter)).verified.ledger;
-  }
-
   async counted() {
     // The seed for lots comes with the block after the close.
     await (this.replay.seal ? this.decryptBy(1, 2) : this.append());
     await this.tally();
-    return this.verified();
+    return this.ledgerSummary();
   }
 }
 
-const electedIn = (ledger: Awaited<ReturnType<Club['verified']>>) =>
+const electedIn = (ledger: Awaited<ReturnType<Club['ledgerSummary']>>) =>
   ledger?.count?.questions.filter(({ rules }) => rules).map(({ recount }) => recount?.elected?.map(({ who }) => who.name));
 
 describe('a question with rules of its own', () => {
@@ -127,7 +121,7 @@ describe('a question with rules of its own', () => {
       contests: contests.map(({ title }) => ({ ...(report.contests[0] ?? expect.unreachable()), title })),
     };
     await forged.act({ do: 'tally', report: reportDigest(forged.report) });
-    await expect(forged.verified()).rejects.toThrow('other_winner');
+    await expect(forged.ledgerSummary()).rejects.toThrow('other_winner');
   });
 
   it('is refused if no count can apply the rules', async () => {
@@ -166,7 +160,7 @@ describe('a tie that a person decides', () => {
     await expect((await tied()).counted()).rejects.toThrow('tie_open');
     const club = await tied();
     await club.determine(decision([1, 2]));
-    await expect(club.verified()).rejects.toThrow('no_such_tie');
+    await expect(club.ledgerSummary()).rejects.toThrow('no_such_tie');
   });
 });
 

@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 
 import type { BallotContent, Selection } from '../ballot/ballot.js';
 import { encode, hex, Malformed, unhex } from '../ballot/codec.js';
-import { genesis as genesisCodec } from '../ballot/genesis.js';
 import { vectors } from '../ballot/testing.js';
 import { bylawsCodec } from '../bylaws/codec.js';
 import type { Bylaws, Findings } from '../bylaws/types.js';
@@ -11,18 +10,14 @@ import { decodeCharter, hasTerms } from '../sealing/charter.js';
 import { headcountOf, isIn } from './audiences.js';
 import { readBundle } from './bundle.js';
 import type { Edition, TieOrder } from './determinations.js';
-import { chainOf, ElectionReplay } from './election.js';
+import { ElectionReplay } from './election.js';
 import { counted, verifyResult } from './everything.js';
 import { Fault } from './fault.js';
-import { digestOf } from './hashing.js';
-import { replayLedger } from './ledger.js';
 import { countSummary, type Recount } from './outcomes.js';
 import { checkDecidedTies, recount } from './recount.js';
 import { reportDigest } from './report.js';
 import { reportOf } from './result.js';
-import { counter } from './testing.js';
-
-const quiet = async (): Promise<void> => undefined;
+import { counter, quiet, replayed } from './testing.js';
 
 interface Case {
   number?: number;
@@ -128,8 +123,7 @@ it.each([
   ['strikes', ['Bob', 'Ada', 'Bob']],
 ])('the honest bundle of forks/bylaws-%s.json seats its winners', async (name, seated) => {
   const bundle = readBundle(Buffer.from(vectors<{ bundle: string }>(`forks/bylaws-${name}.json`).bundle, 'base64'));
-  const genesis = digestOf('voting/genesis/v1', genesisCodec, bundle.opening.genesis);
-  const replay = await replayLedger(bundle, { id: bundle.opening.election, chain: chainOf(genesis, 0), genesis }, quiet);
+  const replay = await replayed(bundle);
   const { certified } = await verifyResult(replay, bundle, async () => null, quiet, counter());
   expect(certified?.counts?.map((count) => count?.findings?.seated.map(({ who }) => who.name).join(' '))).toEqual(seated);
 });

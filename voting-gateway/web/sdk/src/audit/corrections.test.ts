@@ -1,4 +1,3 @@
-// @vitest-environment node
 /** Corrections and the nominations' hash (docs/SPEC.md, section 29). `meetings.test.ts` has the forgeries that voting-core has made. */
 import { expect, it } from 'vitest';
 

@@ -1,31 +1,27 @@
-// @vitest-environment node
 /** Full verification of an election, and each way that a gateway could tamper with it. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 
 import { codeOfHash } from '../ballot/code.js';
 import { encode, hex, unhex } from '../ballot/codec.js';
 import { genesis as genesisCodec } from '../ballot/genesis.js';
-import { addedChain, trustRootOf } from '../ballot/testing.js';
+import { addedChain, trustRootOf, vectorBytes } from '../ballot/testing.js';
 import { ballotHash } from '../sealing/index.js';
 import { type Bundle, readBundle, writeBundle } from './bundle.js';
 import { decodeEntry, entryCodec } from './entries.js';
 import { type AuditRequest, type Progress, verifyCopy, verifyEverything } from './everything.js';
 import { Fault } from './fault.js';
 import { digestOf, leafOf } from './hashing.js';
-import { ballotsIn, codeIn, replayLedger } from './ledger.js';
+import { ballotsIn, codeIn } from './ledger.js';
 import { addUp } from './selection.js';
 import { compareReport } from './result.js';
 import { findChallengedBallot } from './challenged.js';
-import { countedWorld, definitionOf, entriesTile, loadCounter, World } from './testing.js';
+import { countedWorld, definitionOf, entriesTile, loadCounter, quiet, replayed, World } from './testing.js';
 
 let world: World;
 beforeAll(async () => {
   world = await countedWorld();
 });
 
-const quiet = async (): Promise<void> => undefined;
 const ID = '7a'.repeat(16);
 const verified = (exchanged: Record<string, Uint8Array | null> = {}, asked: Partial<AuditRequest> = {}, of = world) =>
   verifyEverything({ ...of.request(), ...asked }, of.gateway(exchanged), quiet, loadCounter);
@@ -419,10 +415,8 @@ describe('a test of the seal', () => {
 
 describe('an open election of the library’s vectors', () => {
   it('holds, and its report has the sums added up here', async () => {
-    const bundle = readBundle(new Uint8Array(readFileSync(join(import.meta.dirname, '../../../../../voting-core/tests/vectors/election.bundle'))));
-    const genesis = digestOf('voting/genesis/v1', genesisCodec, bundle.opening.genesis);
-    const chain = bundle.blocks[0]?.header.chain ?? '';
-    const replay = await replayLedger(bundle, { id: bundle.opening.election, chain, genesis }, quiet);
+    const bundle = readBundle(new Uint8Array(vectorBytes('election.bundle')));
+    const replay = await replayed(bundle);
     const { definition } = replay;
     if (!definition || !bundle.closing.report) throw new Error('another vector');
     const sums = definition.contests.map((contest, at) => addUp(contest, replay.answersTo(at)));

@@ -1,24 +1,14 @@
-// @vitest-environment node
 /** Ledgers whose authorities changed on the way, as the Rust crates write them. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
-import { genesis as genesisCodec } from '../ballot/genesis.js';
 import { addedChain } from '../ballot/testing.js';
 import { type Bundle, readBundle, writeBundle } from './bundle.js';
-import { chainOf } from './election.js';
 import { Fault } from './fault.js';
-import { digestOf } from './hashing.js';
-import { replayLedger } from './ledger.js';
+import { replayed } from './testing.js';
 
 const read = (name: string): Bundle => readBundle(readFileSync(join(import.meta.dirname, '../../../../../fuzz/corpus/core_bundle', name)));
-const quiet = async (): Promise<void> => undefined;
-
-async function replayed(bundle: Bundle) {
-  const genesis = digestOf('voting/genesis/v1', genesisCodec, bundle.opening.genesis);
-  return replayLedger(bundle, { id: bundle.opening.election, chain: chainOf(genesis, bundle.opening.partition), genesis }, quiet);
-}
 
 /** Returns the failure code for a modified bundle. */
 async function found(bundle: Bundle, change: (bundle: Bundle) => void): Promise<string> {

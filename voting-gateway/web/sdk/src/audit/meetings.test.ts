@@ -1,44 +1,31 @@
-// @vitest-environment node
 /** Meetings and proxies (docs/SPEC.md, sections 23 and 28): the vectors and the forgeries that voting-core has made. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
 import { ANSWERS } from '../ballot/answers.js';
 import { hex } from '../ballot/codec.js';
-import { genesis as genesisCodec } from '../ballot/genesis.js';
 import { isAnswer } from '../ballot/isAnswer.js';
 import { statutesOf } from '../ballot/statutes.js';
 import { publicKey, sign } from '../ballot/strict.js';
-import { vectors } from '../ballot/testing.js';
+import { vectorBytes, vectors } from '../ballot/testing.js';
 import { stepBytes } from '../meeting/attendance.js';
 import { NO_TERMS } from '../sealing/charter.js';
 import { type Bundle, readBundle, writeBundle } from './bundle.js';
-import { chainOf } from './election.js';
-import { verifyEverything, verifyResult } from './everything.js';
-import { digestOf } from './hashing.js';
+import { verifyResult } from './everything.js';
 import { hasDecidingLot, historyOf } from './history.js';
 import { ballotsIn, replayLedger } from './ledger.js';
 import { proceedingsSummary } from './minuted.js';
-import { counter, definitionOf, loadCounter, pseudonymOf, voterSeed, World } from './testing.js';
+import { counter, definitionOf, expectedOf, pseudonymOf, quiet, voterSeed, World } from './testing.js';
 import { VoteReplay } from './vote.js';
 import { attendanceSummary, type VoteSummary, voteSummary } from './votes.js';
 import { Watches } from './watch.js';
 
-const quiet = async (): Promise<void> => undefined;
 const nothing = async (): Promise<null> => null;
-const read = (name: string): Buffer =>
-  readFileSync(join(import.meta.dirname, `../../../../../voting-core/tests/vectors/bundles/${name}.bundle`));
-
-function expected({ opening }: Bundle, id = opening.election) {
-  const genesis = digestOf('voting/genesis/v1', genesisCodec, opening.genesis);
-  return { id, genesis, chain: chainOf(genesis, 0) };
-}
+const read = (name: string): Buffer => vectorBytes(`bundles/${name}.bundle`);
 
 /** Verifies a bundle with all its votes. */
 async function verified(bundle: Bundle) {
   const watches = new Watches();
-  const meeting = await replayLedger(bundle, expected(bundle), quiet, watches.note);
+  const meeting = await replayLedger(bundle, expectedOf(bundle), quiet, watches.note);
   if (meeting instanceof VoteReplay) throw new Error('a vote has no bundle');
   const { certified } = await verifyResult(meeting, bundle, nothing, quiet, counter());
   const votes: VoteSummary[] = [];
@@ -76,9 +63,9 @@ describe('meeting.bundle', () => {
 
   it('proves each of its votes, and no other', async () => {
     const { id = '' } = (await verified(bundle)).votes[1] ?? {};
-    const vote = await replayLedger(bundle, expected(bundle, id), quiet);
+    const vote = await replayLedger(bundle, expectedOf(bundle, id), quiet);
     expect([vote.id, ballotsIn(bundle, id).length, ballotsIn(bundle).length]).toEqual([id, 5, 0]);
-    await expect(replayLedger(bundle, expected(bundle, '00'.repeat(16)), quiet)).rejects.toThrow('other_election');
+    await expect(replayLedger(bundle, expectedOf(bundle, '00'.repeat(16)), quiet)).rejects.toThrow('other_election');
     vote.report = '00'.repeat(32);
     await expect(verifyResult(vote, bundle, nothing, quiet, counter())).rejects.toThrow('wrong_report');
   });
@@ -191,7 +178,7 @@ it('verifies the signature of a member’s step', async () => {
     const step = { member: pseudonymOf(1), sequence: 1, change: { change: 'arrive' } } as const;
     const signature = hex(sign(voterSeed(signer), stepBytes({ ...step, chain: world.chain, election: world.definition.id })));
     await world.act({ do: 'attendance', steps: [{ ...step, signed: { key: hex(publicKey(voterSeed(1))), signature } }] });
-    return (await verifyEverything(world.request(), world.gateway(), quiet, loadCounter)).verified.ledger;
+    return world.ledgerSummary();
   }
   expect(await arrival(1)).toMatchObject({ attendance: { signed: 1, unsigned: 0 }, votes: [] });
   await expect(arrival(2)).rejects.toThrow('attendance: invalid_signature');

@@ -1,18 +1,15 @@
 /** Format version 2 as voting-core writes it: `mixed.json` byte for byte, and three whole elections. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
 import { ballotContent, type Selection } from '../ballot/ballot.js';
 import { decode, encode, hex, Malformed, unhex } from '../ballot/codec.js';
-import { genesis as genesisCodec } from '../ballot/genesis.js';
 import type { Ciphertext } from '../ballot/sealed.js';
-import { vectors } from '../ballot/testing.js';
+import { vectorBytes, vectors } from '../ballot/testing.js';
 import { openingCodec } from '../sealing/ballot.js';
 import { Ceremony, Dealer, decodeRecord, encodeRecord } from '../sealing/ceremony/index.js';
 import type { CeremonyOutcome } from '../sealing/ceremony/state.js';
 import { charterContext, charterDigest, decodeCharter, encodeCharter, formatOf } from '../sealing/charter.js';
-import { contestOf, type SealedContest, valuesOf } from '../sealing/contest.js';
+import { contestOf, valuesOf } from '../sealing/contest.js';
 import { encodePoint, toScalar } from '../sealing/group.js';
 import { open, seal, verify } from '../sealing/index.js';
 import { listHash, type MixSetting, type MixStep, mixStep, type Shares } from '../sealing/mix/messages.js';
@@ -21,13 +18,11 @@ import { verifyShares } from '../sealing/mix/shares.js';
 import { Generators, ShuffleCheck } from '../sealing/mix/shuffle.js';
 import { type Attempt, ContestMix } from '../sealing/mix/state.js';
 import { decodeRow, encodeRow } from '../sealing/ranking.js';
-import { draws } from '../sealing/testing.js';
+import { draws, rankedContest } from '../sealing/testing.js';
 import { readBundle, writeBundle } from './bundle.js';
-import { chainOf } from './election.js';
 import { counted } from './everything.js';
-import { digestOf } from './hashing.js';
-import { replayLedger } from './ledger.js';
 import { compareReport } from './result.js';
+import { quiet, replayed } from './testing.js';
 
 const LIMIT = 65_535;
 const all = vectors<{ kind: string }[]>('mixed.json');
@@ -45,16 +40,7 @@ describe('mixed.json', () => {
   it.each(ofKind<{ name: string; options: number; points: string[]; selection: string | null }>('row'))(
     'has the row of $name',
     ({ options, points, selection }) => {
-      const contest: SealedContest = {
-        form: 'ranking',
-        options,
-        max_value: options,
-        min: 1,
-        max: options,
-        allow_blank: true,
-        withdrawn: [],
-        equal_ranks: true,
-      };
+      const contest = rankedContest(options);
       const [expected = null] = selection === null ? [] : selectionsOf(`01000000${selection}`);
       expect(
         decodeRow(
@@ -183,16 +169,10 @@ describe('mixed.json', () => {
 
 describe('the bundles', () => {
   it.each(['mixed', 'short-ceremony', 'shared-key'])('%s gives its certified report', async (name) => {
-    const bytes = readFileSync(join(import.meta.dirname, `../../../../../voting-core/tests/vectors/bundles/${name}.bundle`));
+    const bytes = vectorBytes(`bundles/${name}.bundle`);
     const bundle = readBundle(bytes);
     expect(hex(writeBundle(bundle))).toBe(hex(bytes));
-    const genesis = digestOf('voting/genesis/v1', genesisCodec, bundle.opening.genesis);
-    const quiet = async (): Promise<void> => undefined;
-    const replay = await replayLedger(
-      bundle,
-      { id: bundle.opening.election, chain: chainOf(genesis, bundle.opening.partition), genesis },
-      quiet,
-    );
+    const replay = await replayed(bundle);
     const { definition, rules } = replay;
     const { report } = bundle.closing;
     if (!definition || !rules || !report) throw new Error('the election is not counted');

@@ -13,12 +13,10 @@ import { Sealer } from '../sealing/seal.js';
 import { readBundle, writeBundle } from './bundle.js';
 import type { ElectionKeys } from './election.js';
 import { type Progress, verifyEverything } from './everything.js';
-import { reportDigest } from './report.js';
-import { countedWorld, definitionOf, loadCounter, World } from './testing.js';
+import { countedWorld, definitionOf, PLAIN, World } from './testing.js';
 
-const [MOTION] = definitionOf().contests as [DefinedContest];
 const CHAIR: DefinedContest = {
-  ...MOTION,
+  ...PLAIN,
   title: 'Chair',
   method: 'instant-runoff',
   max: 3,
@@ -31,9 +29,7 @@ const choice = (mark: number, ...ranks: number[]): Selection[] => [
   ranks.length === 0 ? 'blank' : { ranking: ranks.map((option) => [option]) },
 ];
 const worldOf = (terms: Terms, change: Partial<Definition> = {}): World =>
-  Object.assign(new World(definitionOf({ contests: [MOTION, CHAIR], ...change })), { terms });
-const verified = async (world: World) =>
-  (await verifyEverything(world.request(), world.gateway(), async () => undefined, loadCounter)).verified.ledger;
+  Object.assign(new World(definitionOf({ contests: [PLAIN, CHAIR], ...change })), { terms });
 
 let key: Promise<CeremonyRecord> | undefined;
 
@@ -81,7 +77,7 @@ describe('a ballot with a summed and a mixed question', () => {
     );
     await world.append(world.castEntry(1, choice(0)), world.castEntry(2, choice(0, 2, 1)));
     await world.close();
-    expect(await verified(world)).toMatchObject({ mixes: [{ contest: 1, rows: 3, mixers: [] }], totals: null });
+    expect(await world.ledgerSummary()).toMatchObject({ mixes: [{ contest: 1, rows: 3, mixers: [] }], totals: null });
     await (await decrypted(await mixed(world))).tally();
 
     const steps: Progress[] = [];
@@ -102,15 +98,8 @@ describe('a ballot with a summed and a mixed question', () => {
 
   it('is not reported with an invalid ranking that it does not have', async () => {
     const world = await decrypted(await mixed(await closed()));
-    const act = world.act.bind(world);
-    world.act = () => {
-      const { report } = world;
-      if (!report?.contests[1]) throw new Error('there is no report');
-      report.contests[1].counts.overvotes = 1n;
-      return act({ do: 'tally', report: reportDigest(report) });
-    };
-    await world.tally();
-    await expect(verified(world)).rejects.toThrow('result: other_counts');
+    await world.tally(({ contests }) => Object.assign(contests[1]?.counts ?? expect.unreachable(), { overvotes: 1n }));
+    await expect(world.ledgerSummary()).rejects.toThrow('result: other_counts');
   });
 
   it('cannot be copied, from this election or from another with the same key', async () => {
@@ -127,7 +116,7 @@ describe('a ballot with a summed and a mixed question', () => {
       choice(0, 1),
     );
     await world.append(withRankingOf(elsewhere.cast(), 2));
-    await expect(verified(world)).rejects.toThrow('seals: sealed_range');
+    await expect(world.ledgerSummary()).rejects.toThrow('seals: sealed_range');
     await expect(world.append(withRankingOf(ballot, 3))).rejects.toThrow('ballots: ciphertext_seen');
   });
 });
@@ -141,13 +130,13 @@ describe('a forged mix', () => {
     const world = await closed();
     await world.send(1, world.shuffleBy(1));
     await world.send(2, world.shuffleBy(2, { outputs }));
-    await expect(verified(world)).rejects.toMatchObject({ check: 'mixes', code: 'mix_proof', details: { trustee: 2 } });
+    await expect(world.ledgerSummary()).rejects.toMatchObject({ check: 'mixes', code: 'mix_proof', details: { trustee: 2 } });
   });
 
   it('with an invalid point is caught, even if it was abandoned', async () => {
     const world = await closed();
     await world.send(1, [{ ...world.shuffleBy(1)[0], t2: 'ff'.repeat(32) }]);
-    await expect(verified(world)).rejects.toThrow('mixes: mix_point');
+    await expect(world.ledgerSummary()).rejects.toThrow('mixes: mix_point');
   });
 
   it('with a wrong share is caught', async () => {
@@ -156,7 +145,11 @@ describe('a forged mix', () => {
       2,
       world.sharesBy(2, (shares) => shares.fill(G, 1, 2)),
     );
-    await expect(verified(world)).rejects.toMatchObject({ check: 'decryption', code: 'mix_share_proof', details: { trustee: 2 } });
+    await expect(world.ledgerSummary()).rejects.toMatchObject({
+      check: 'decryption',
+      code: 'mix_share_proof',
+      details: { trustee: 2 },
+    });
   });
 });
 
@@ -181,7 +174,7 @@ describe('the steps of a mix', () => {
     await expect(world.send(1, world.shuffleBy(1))).rejects.toThrow('mix_twice');
     await world.send(2, world.shuffleBy(2));
     await expect(world.send(3, world.shuffleBy(3))).rejects.toThrow('mix_complete');
-    expect((await verified(world))?.mixes).toEqual([{ contest: 1, rows: 3, mixers: [1, 2] }]);
+    expect((await world.ledgerSummary())?.mixes).toEqual([{ contest: 1, rows: 3, mixers: [1, 2] }]);
   });
 
   it('go on without a trustee who stalls', async () => {
@@ -198,7 +191,7 @@ describe('the steps of a mix', () => {
     world.clock += 1n;
     await world.send(2, steps);
     await world.send(1, world.shuffleBy(1));
-    expect((await verified(world))?.mixes[0]?.mixers).toEqual([2, 1]);
+    expect((await world.ledgerSummary())?.mixes[0]?.mixers).toEqual([2, 1]);
   });
 
   it('are at most four in a block', async () => {
@@ -239,7 +232,7 @@ describe('the steps of a mix', () => {
     ).rejects.toThrow('mix_form');
     await decrypted(world);
     await expect(world.send(2, steps)).rejects.toThrow('already_decrypted');
-    expect(await verified(world)).toMatchObject({ sharedKey: true, parts: 2 });
+    expect(await world.ledgerSummary()).toMatchObject({ sharedKey: true, parts: 2 });
   });
 });
 

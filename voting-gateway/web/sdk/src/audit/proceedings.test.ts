@@ -9,16 +9,15 @@ import type { Change } from '../meeting/attendance.js';
 import { type Charter, NO_TERMS, type Terms } from '../sealing/charter.js';
 import { readBundle, writeBundle } from './bundle.js';
 import { type Act, decodeEntry, type Entry, entryCodec } from './entries.js';
-import { counted, verifyEverything } from './everything.js';
+import { counted } from './everything.js';
 import { digestOfParts } from './hashing.js';
 import { proceedingsSummary } from './minuted.js';
 import { type Declaration, type Hands, type Procedure, type Proceeding, proceedingCodec } from './proceeding.js';
-import { definitionOf, loadCounter, pseudonymOf, voterSeed, World } from './testing.js';
+import { definitionOf, pseudonymOf, quiet, voterSeed, World } from './testing.js';
 import type { VoteReplay } from './vote.js';
 import { voteSummary } from './votes.js';
 import { Watches } from './watch.js';
 
-const quiet = async (): Promise<void> => undefined;
 const idOf = (number: number): string => number.toString(16).padStart(32, '0');
 const [MOTION, OTHER, TOPIC, AMENDMENT, FLOOR] = [idOf(1), idOf(2), idOf(3), idOf(4), idOf(5)];
 const KEYS = Array.from({ length: 12 }, (_, number) => hex(publicKey(voterSeed(number))));
@@ -191,9 +190,6 @@ it('encodes proceedings as the specification says', () => {
 });
 
 describe('a meeting’s bundle', () => {
-  const verified = async (world: World) =>
-    (await verifyEverything(world.request(), world.gateway(), quiet, loadCounter)).verified.ledger;
-
   it('is of version 6 from the first proceeding on', async () => {
     const before = await sitting(null).ledger();
     const after = await sitting(null).proceed(DEBATE).ledger();
@@ -202,7 +198,7 @@ describe('a meeting’s bundle', () => {
     three.write('6', 15);
     six.write('3', 15);
     for (const bytes of [three, six]) expect(() => readBundle(bytes)).toThrow('version');
-    for (const world of [before, after]) expect(await verified(world)).not.toHaveProperty('proceedings');
+    for (const world of [before, after]) expect(await world.ledgerSummary()).not.toHaveProperty('proceedings');
   });
 
   it('knows the vote on an amended motion by its id and its wording', () => {
@@ -219,7 +215,7 @@ describe('a meeting’s bundle', () => {
   it('lists decisions, amendments and adjournments in order', async () => {
     const meeting = sitting().proceed(amendment(), decision(AMENDMENT), retraction(3), withdrawal(AMENDMENT), amendment(OTHER));
     meeting.call(OTHER, true).proceed(decision(MOTION, { hands: hands(2, 0) }), ADJOURNMENT);
-    expect(await verified(await meeting.ledger())).toMatchObject({
+    expect(await (await meeting.ledger()).ledgerSummary()).toMatchObject({
       attendance: { signed: 0, unsigned: 4 },
       votes: [{ isDeclared: true }, { title: 'Other', amends: 'Paint' }],
       proceedings: [

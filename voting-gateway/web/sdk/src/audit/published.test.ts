@@ -6,9 +6,8 @@ import { questionOf } from '../ballot/statutes.js';
 import type { Bylaws, Findings } from '../bylaws/types.js';
 import { NO_TERMS, type Terms } from '../sealing/charter.js';
 import { comparePublished, compareWinners, type PublishedResult } from './published.js';
-import { countOf, definitionOf } from './testing.js';
+import { countOf, definitionOf, PLAIN } from './testing.js';
 
-const [PLAIN] = definitionOf().contests as [DefinedContest];
 const named = (...names: string[]) => names.map((name) => ({ name }));
 const under = (rules: Bylaws): Terms => ({ ...NO_TERMS, bylaws: [rules] });
 const WON = { seats: 1, mark: 'won' };

@@ -11,10 +11,8 @@ import { verifyCopy, verifyEverything } from './everything.js';
 import { countSummary } from './outcomes.js';
 import { type ContestReport, reportDigest } from './report.js';
 import { compareRecount, reportOf } from './result.js';
-import { counter, countOf, definitionOf, loadCounter, World } from './testing.js';
+import { counter, countOf, definitionOf, loadCounter, PLAIN, quiet, World } from './testing.js';
 
-const quiet = async (): Promise<void> => undefined;
-const [PLAIN] = definitionOf().contests as [DefinedContest];
 const contestOf = (method: DefinedContest['method'], seats: number, max: number, ...names: string[]): DefinedContest => ({
   ...PLAIN,
   title: 'Council',

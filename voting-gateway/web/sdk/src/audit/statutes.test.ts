@@ -7,11 +7,9 @@ import type { DefinedContest, Definition } from '../ballot/definition.js';
 import { PLAIN_QUESTION, type Precedence, type Question, type RequiredMajority } from '../ballot/statutes.js';
 import { NO_TERMS, SHORT_CEREMONY, type Terms } from '../sealing/charter.js';
 import type { Act, PaperFigures, PaperStep } from './entries.js';
-import { verifyEverything } from './everything.js';
-import { type ContestReport, reportDigest } from './report.js';
-import { countOf, definitionOf, loadCounter, pseudonymOf, World } from './testing.js';
+import type { ContestReport } from './report.js';
+import { countOf, definitionOf, PLAIN, pseudonymOf, World } from './testing.js';
 
-const [PLAIN] = definitionOf().contests as [DefinedContest];
 const MOTION: DefinedContest = { ...PLAIN, thresholds: { ...PLAIN.thresholds, ties: 'fail' } };
 const SEAT: DefinedContest = { ...PLAIN, title: 'Youth seat', options: ['Ada', 'Bob', 'Re-open'].map((name) => ({ name })) };
 const CHAIR: DefinedContest = { ...SEAT, title: 'Chair', method: 'instant-runoff', max: 3 };
@@ -63,10 +61,6 @@ class Club extends World {
     await this.paper(step);
     return this;
   }
-
-  async verified(request = this.request()) {
-    return (await verifyEverything(request, this.gateway(), async () => undefined, loadCounter)).verified.ledger;
-  }
 }
 
 describe('an open election with an audience and paper', () => {
@@ -81,7 +75,7 @@ describe('an open election with an audience and paper', () => {
   it('adds both channels, and names the tellers', async () => {
     const club = await counted();
     await club.tally();
-    expect(await club.verified()).toMatchObject({
+    expect(await club.ledgerSummary()).toMatchObject({
       ballots: 4,
       counted: 3,
       audiences: [{ contest: 1, name: 'Youth', voters: 4, answered: 2, isWithheld: false }],
@@ -103,7 +97,7 @@ describe('an open election with an audience and paper', () => {
   it.each<Precedence>(['online-wins', 'first-wins'])('sets paper aside under %s', async (paper) => {
     const club = await new Club(OPEN, { paper }).settled();
     const contests = [{ contest: 0, ballots: 1, tellers: null }];
-    expect(await club.verified()).toMatchObject({ counted: 4, paper: { counted: 1, replaced: 0, setAside: 1, contests } });
+    expect(await club.ledgerSummary()).toMatchObject({ counted: 4, paper: { counted: 1, replaced: 0, setAside: 1, contests } });
   });
 
   it.each<[string, (report: ContestReport) => void]>([
@@ -113,14 +107,8 @@ describe('an open election with an audience and paper', () => {
     ['other_counts', ({ counts }) => Object.assign(counts, { overvotes: 0n })],
   ])('finds %s in a certified report', async (code, forge) => {
     const club = await counted();
-    const act = club.act.bind(club);
-    club.act = () => {
-      if (!club.report?.contests[0]) throw new Error('there is no report');
-      forge(club.report.contests[0]);
-      return act({ do: 'tally', report: reportDigest(club.report) });
-    };
-    await club.tally();
-    await expect(club.verified()).rejects.toThrow(code);
+    await club.tally(({ contests }) => forge(contests[0] ?? expect.unreachable()));
+    await expect(club.ledgerSummary()).rejects.toThrow(code);
   });
 
   it.each<Precedence>(['paper-wins', 'online-wins'])('warns of a restore after the close only if paper wins: %s', async (paper) => {
@@ -137,9 +125,11 @@ describe('an open election with an audience and paper', () => {
       { ...SEAT, audience: { name: 'Youth' }, by_head: true, reopen: 2 },
     ];
     const definition = { ...club.definition, contests, paper: 'paper-wins' as const };
-    expect(await club.verified({ ...request, definition })).toMatchObject({ paper: { isSettled: false } });
-    await expect(club.verified({ ...request, definition: { ...definition, paper: null } })).rejects.toThrow('other_definition');
-    await expect(club.verified(request)).rejects.toThrow('other_definition');
+    expect(await club.ledgerSummary({ ...request, definition })).toMatchObject({ paper: { isSettled: false } });
+    await expect(club.ledgerSummary({ ...request, definition: { ...definition, paper: null } })).rejects.toThrow(
+      'other_definition',
+    );
+    await expect(club.ledgerSummary(request)).rejects.toThrow('other_definition');
   });
 });
 
@@ -254,7 +244,7 @@ describe('a sealed election with an audience and paper', () => {
     expect((await club.sums()).sums.map((sums) => sums.length)).toEqual([3, 0]);
     await club.decryptBy(1, 3);
     await club.tally();
-    expect(await club.verified()).toMatchObject({
+    expect(await club.ledgerSummary()).toMatchObject({
       audiences: [{ answered: 2, isWithheld: true }],
       paper: { contests: [{ contest: 0 }], uncounted: [{ contest: 1, ballots: 1 }] },
       totals: [{ options: [10, 2] }, { options: [0, 0, 0], invalid: 2 }],
@@ -268,7 +258,7 @@ describe('a sealed election with an audience and paper', () => {
     await club.decryptBy(1, 3);
     await club.tally();
     expect(club.report?.contests[1]?.options.map(({ seats }) => seats)).toEqual([0, 0, 0]);
-    expect(await club.verified()).toMatchObject({
+    expect(await club.ledgerSummary()).toMatchObject({
       paper: { unopened: [{ contest: 1, ballots: 2 }] },
       totals: [{ options: [10, 2] }, { options: [0, 1, 0], invalid: 0 }],
     });
@@ -285,7 +275,10 @@ describe('a sealed election with an audience and paper', () => {
     await club.agree(1, figures(3n, [2n, 1n, 0n]));
     await club.tally();
     expect(club.report?.contests.map(({ options }) => options[0]?.seats)).toEqual([1, 1]);
-    expect(await club.verified()).toMatchObject({ parts: 0, paper: { isAlone: true, unopened: [{ contest: 0, ballots: 1 }] } });
+    expect(await club.ledgerSummary()).toMatchObject({
+      parts: 0,
+      paper: { isAlone: true, unopened: [{ contest: 0, ballots: 1 }] },
+    });
     await expect(club.paper('settle alone')).rejects.toThrow();
   });
 
@@ -322,7 +315,7 @@ describe('a sealed election with an audience and paper', () => {
     for (const trustee of [1, 3]) await club.send(trustee, club.sharesBy(trustee));
     await club.decryptBy(1, 3);
     await club.tally();
-    expect(await club.verified()).toMatchObject({
+    expect(await club.ledgerSummary()).toMatchObject({
       mixes: [{ contest: 1, rows: 3 }],
       totals: [{ options: [6, 2], blank: 2 }, { options: [1, 2, 1] }],
     });

@@ -1,23 +1,17 @@
 /** The vectors of docs/SPEC.md, section 22, which voting-core has made. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { expect, it } from 'vitest';
 
 import { hex, unhex } from '../ballot/codec.js';
-import { genesis as genesisCodec } from '../ballot/genesis.js';
-import { vectors } from '../ballot/testing.js';
+import { vectorBytes, vectors } from '../ballot/testing.js';
 import { charterContext, charterDigest, decodeCharter, encodeCharter } from '../sealing/charter.js';
 import { readBundle } from './bundle.js';
-import { chainOf } from './election.js';
 import { counted } from './everything.js';
-import { digestOf } from './hashing.js';
-import { replayLedger } from './ledger.js';
 import { compareReport } from './result.js';
 import { statutesSummary } from './summary.js';
+import { quiet, replayed } from './testing.js';
 
 type Vector = Record<'kind' | 'bytes' | 'chain' | 'context' | 'digest', string> & { sealed: boolean };
 const charters = vectors<Vector[]>('statutes.json').filter(({ kind }) => kind === 'charter');
-const quiet = async (): Promise<void> => undefined;
 
 it.each(charters)('has the charter, sealed: $sealed', ({ bytes, chain, context, digest }) => {
   const charter = decodeCharter(unhex(bytes));
@@ -28,10 +22,8 @@ it.each([
   ['open', { counted: 1, setAside: 1, replaced: 0 }, false],
   ['sealed', { counted: 2, setAside: 0, replaced: 1 }, true],
 ])('gets the certified report of the %s election', async (name, paper, isWithheld) => {
-  const folder = join(import.meta.dirname, '../../../../../voting-core/tests/vectors/bundles');
-  const bundle = readBundle(readFileSync(join(folder, `statutes-${name}.bundle`)));
-  const genesis = digestOf('voting/genesis/v1', genesisCodec, bundle.opening.genesis);
-  const replay = await replayLedger(bundle, { id: bundle.opening.election, chain: chainOf(genesis, 0), genesis }, quiet);
+  const bundle = readBundle(vectorBytes(`bundles/statutes-${name}.bundle`));
+  const replay = await replayed(bundle);
   const [{ rules }, { report }] = [replay, bundle.closing];
   if (!rules || !report) throw new Error('the election is not counted');
   compareReport(report, replay, rules, (await counted(replay, rules, quiet)).tally ?? []);

@@ -6,7 +6,7 @@ import * as program from '../../../src/pages/verify/program/recounter.js';
 import type { BallotContent, Selection } from '../ballot/ballot.js';
 import { toBase64 } from '../ballot/base64.js';
 import { concat, encode, hex, unhex } from '../ballot/codec.js';
-import type { Definition } from '../ballot/definition.js';
+import type { DefinedContest, Definition } from '../ballot/definition.js';
 import { genesis as genesisCodec, type Genesis } from '../ballot/genesis.js';
 import { blockHash, type Header } from '../ballot/ledger.js';
 import { publicKey, sign } from '../ballot/strict.js';
@@ -23,12 +23,12 @@ import type { Roll } from './audiences.js';
 import { type FetchBytes, keyId } from './board.js';
 import { type Bundle, writeBundle } from './bundle.js';
 import type { Counter, LoadCounter } from './counter.js';
-import type { Edition } from './determinations.js';
-import type { Determination } from './determinations.js';
+import type { Determination, Edition } from './determinations.js';
 import { chainOf, ElectionReplay } from './election.js';
 import { type Act, type Entry, entryCodec, signatureOf } from './entries.js';
-import { type AuditRequest, counted } from './everything.js';
+import { type AuditRequest, counted, verifyEverything } from './everything.js';
 import { digestOf, leafOf, digestOfParts, rootOf } from './hashing.js';
+import { replayLedger } from './ledger.js';
 import { MeetingReplay } from './meeting.js';
 import { countSummary } from './outcomes.js';
 import { recount } from './recount.js';
@@ -48,6 +48,17 @@ export function counter(): Counter {
 }
 
 export const loadCounter: LoadCounter = async () => counter();
+
+/** Ignores progress. */
+export const quiet = async (): Promise<void> => undefined;
+
+/** What a verifier expects who trusts the bundle's own genesis. */
+export function expectedOf({ opening }: Bundle, id = opening.election) {
+  const genesis = digestOf('voting/genesis/v1', genesisCodec, opening.genesis);
+  return { id, genesis, chain: chainOf(genesis, opening.partition) };
+}
+
+export const replayed = (bundle: Bundle) => replayLedger(bundle, expectedOf(bundle), quiet);
 
 /** What a count needs of an election that never took place. Ten voters are entitled, unless `roll` says otherwise. */
 interface Imagined {
@@ -77,24 +88,24 @@ const trusteeSeed = (number: number): Uint8Array => seed(50 + number);
 export const voterSeed = (number: number): Uint8Array => seed(20 + number);
 export const pseudonymOf = (voter: number): string => hex(seed(200 + voter));
 
+export const PLAIN: DefinedContest = {
+  title: 'Shall we?',
+  method: 'plurality',
+  seats: 1,
+  min: 1,
+  max: 1,
+  allow_blank: true,
+  max_score: 0,
+  thresholds: { majority: 'most-votes', quorum_percent: 0 },
+  withdrawn: [],
+  options: [{ name: 'Yes' }, { name: 'No' }],
+};
+
 export const definitionOf = (change: Partial<Definition> = {}): Definition => ({
   id: ID,
   title: 'Shed',
   description: '',
-  contests: [
-    {
-      title: 'Shall we?',
-      method: 'plurality',
-      seats: 1,
-      min: 1,
-      max: 1,
-      allow_blank: true,
-      max_score: 0,
-      thresholds: { majority: 'most-votes', quorum_percent: 0 },
-      withdrawn: [],
-      options: [{ name: 'Yes' }, { name: 'No' }],
-    },
-  ],
+  contests: [PLAIN],
   start_date: '2030-01-01T00:00:00.000Z',
   end_date: '2030-01-02T00:00:00.000Z',
   timing: 'officer',
@@ -264,7 +275,7 @@ export class World {
   async sums() {
     const { seal } = this.replay;
     if (!seal) throw new Error('there is no key');
-    return addUpSealed(this.replay, seal, async () => undefined);
+    return addUpSealed(this.replay, seal, quiet);
   }
 
   /** The first mixed contest. */
@@ -302,7 +313,7 @@ export class World {
 
   /** Certifies the report, as the authorities would. Dishonest ones `alter` it first. */
   async tally(alter?: (report: Report) => void): Promise<void> {
-    const { tally: sums } = await counted(this.replay, this.definition, async () => undefined);
+    const { tally: sums } = await counted(this.replay, this.definition, quiet);
     if (!sums) throw new Error('not decrypted');
     this.report = reportOf(this.replay, sums, recount(counter(), this.replay, sums));
     alter?.(this.report);
@@ -379,6 +390,11 @@ export class World {
   request(): AuditRequest {
     const { shortCeremony: _, sharedKey: __, ...statutes } = this.terms;
     return { id: this.definition.id, chain: this.chain, definition: this.definition, statutes, phase: this.replay.phase, trusted: trustRootOf(encode(genesisCodec, this.genesis)) };
+  }
+
+  /** Verifies everything that the gateway serves, and returns what was found on the ledger. */
+  async ledgerSummary(request = this.request()) {
+    return (await verifyEverything(request, this.gateway(), quiet, loadCounter)).verified.ledger;
   }
 }
 

@@ -1,32 +1,24 @@
-// @vitest-environment node
 /** The vectors on which verifiers could disagree: this one must judge them as the library does. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
 import { unhex } from '../ballot/codec.js';
-import { genesis as genesisCodec } from '../ballot/genesis.js';
 import { outOfPath } from '../ballot/ledger.js';
-import { vectors } from '../ballot/testing.js';
+import { vectorBytes, vectors } from '../ballot/testing.js';
 import { Ceremony, CeremonyRefusal } from '../sealing/ceremony/index.js';
 import { decodeRecord } from '../sealing/ceremony/messages.js';
 import { type Bundle, readBundle } from './bundle.js';
-import { chainOf, type ElectionReplay } from './election.js';
+import type { ElectionReplay } from './election.js';
 import { decodeEntry, type Entry } from './entries.js';
 import { Fault } from './fault.js';
-import { digestOf } from './hashing.js';
-import { replayLedger } from './ledger.js';
 import { compareReport } from './result.js';
 import { addUp } from './selection.js';
+import { replayed } from './testing.js';
 
-const read = (file: string): Bundle =>
-  readBundle(readFileSync(join(import.meta.dirname, '../../../../../voting-core/tests/vectors', file)));
+const read = (file: string): Bundle => readBundle(vectorBytes(file));
 
 /** Replays a bundle, and checks its report if it has one. */
 async function verified(bundle: Bundle): Promise<ElectionReplay> {
-  const genesis = digestOf('voting/genesis/v1', genesisCodec, bundle.opening.genesis);
-  const expected = { id: bundle.opening.election, chain: chainOf(genesis, bundle.opening.partition), genesis };
-  const replay = await replayLedger(bundle, expected, async () => undefined);
+  const replay = await replayed(bundle);
   const sums = replay.rules?.contests.map((contest, at) => addUp(contest, replay.answersTo(at))) ?? [];
   if (bundle.closing.report && replay.rules) compareReport(bundle.closing.report, replay, replay.rules, sums);
   return replay;

@@ -1,4 +1,3 @@
-// @vitest-environment node
 import { describe, expect, it } from 'vitest';
 
 import { type BallotContext, entryHash, makeBallot, parseSignedBallot, type Selection } from './ballot.js';
@@ -79,7 +78,7 @@ describe('signing', () => {
       { ranking: [[3], [2, 1]] },
       'blank',
     );
-    expect(made.selections).toEqual([
+    const sorted: Selection[] = [
       { marks: [0, 2] },
       {
         scores: [
@@ -89,20 +88,11 @@ describe('signing', () => {
       },
       { ranking: [[3], [1, 2]] },
       'blank',
-    ]);
+    ];
+    expect(made.selections).toEqual(sorted);
     const tagged = Buffer.concat([Uint8Array.of(16), Buffer.from('voting/ballot/v1'), made.bytes.subarray(0, -64)]);
     expect(verify(unhex(key.publicKey), tagged, made.bytes.subarray(-64))).toBe(true);
-    const other = await make(
-      { marks: [0, 2] },
-      {
-        scores: [
-          [0, 9],
-          [4, 1],
-        ],
-      },
-      { ranking: [[3], [1, 2]] },
-      'blank',
-    );
+    const other = await make(...sorted);
     expect(other.hash).toBe(made.hash);
   });
 

@@ -1,4 +1,3 @@
-// @vitest-environment node
 /** Chains side by side: the chain that an id names, and the proofs of an added chain. */
 import { describe, expect, it } from 'vitest';
 

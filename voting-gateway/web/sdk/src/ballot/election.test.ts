@@ -1,4 +1,3 @@
-// @vitest-environment node
 /** Valid and forged election proofs. */
 import { beforeAll, describe, expect, it } from 'vitest';
 

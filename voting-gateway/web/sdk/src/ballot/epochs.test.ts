@@ -1,4 +1,3 @@
-// @vitest-environment node
 /**
  * Authorities that change: the handovers and receipts that the vectors pin, and every way to damage a handover.
  */

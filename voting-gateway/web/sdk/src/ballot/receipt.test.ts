@@ -1,4 +1,3 @@
-// @vitest-environment node
 /** Each check of a receipt, on a generated network. */
 import { beforeAll, describe, expect, it } from 'vitest';
 
@@ -10,6 +9,13 @@ describe('each test of the specification', () => {
   const four = network(4, 3);
   let receipt: Receipt;
   const judged = (changed: Receipt, by = four) => checkReceipt(encodedReceipt(changed), encodedGenesis(by));
+  /** Changes headers after they were certified: all of them, or only the one at `place`. */
+  const altered =
+    (change: Partial<Header>, place?: number) =>
+    ({ headers }: Receipt) => ({ headers: headers.map((header, at) => (at === (place ?? at) ? { ...header, ...change } : header)) });
+  /** Has a quorum certify headers that are all wrong in one way. */
+  const certified = (change: Partial<Header>, blocks: number) => () =>
+    receiptOf(four, [0, 1, 3], { blocks, change: (header) => ({ ...header, ...change }) });
 
   beforeAll(async () => {
     receipt = await receiptOf(four, [0, 1, 3], { blocks: 3 });
@@ -81,47 +87,15 @@ describe('each test of the specification', () => {
       'too many headers',
       ({ headers: [one] }) => ({ headers: Array.from({ length: 257 }, () => one as Header) }),
     ],
-    [
-      'other_chain',
-      'another chain',
-      ({ headers }) => ({ headers: headers.map((header) => ({ ...header, chain: '11'.repeat(32) })) }),
-    ],
-    [
-      'other_chain',
-      'another epoch',
-      ({ headers }) => ({ headers: headers.map((header) => ({ ...header, epoch: 1 })) }),
-    ],
-    [
-      'other_chain',
-      'a last header of another chain',
-      ({ headers }) => ({
-        headers: headers.map((header, at) => ({ ...header, chain: at === 2 ? '11'.repeat(32) : header.chain })),
-      }),
-    ],
+    ['other_chain', 'another chain', altered({ chain: '11'.repeat(32) })],
+    ['other_chain', 'another epoch', altered({ epoch: 1 })],
+    ['other_chain', 'a last header of another chain', altered({ chain: '11'.repeat(32) }, 2)],
     ['broken_link', 'a header left out', ({ headers }) => ({ headers: headers.filter((_, at) => at !== 1) })],
     ['broken_link', 'headers in another order', ({ headers }) => ({ headers: headers.toReversed() })],
-    [
-      'broken_link',
-      'another state in the first block',
-      ({ headers }) => ({
-        headers: headers.map((header, at) => (at === 0 ? { ...header, stateRoot: '66'.repeat(32) } : header)),
-      }),
-    ],
-    [
-      'broken_link',
-      'a view that does not grow',
-      () => receiptOf(network(4, 3), [0, 1, 3], { blocks: 2, change: (header) => ({ ...header, view: 5n }) }),
-    ],
-    [
-      'broken_link',
-      'a time that does not grow',
-      () => receiptOf(network(4, 3), [0, 1, 3], { blocks: 2, change: (header) => ({ ...header, timestamp: 9n }) }),
-    ],
-    [
-      'broken_link',
-      'a height that does not grow',
-      () => receiptOf(network(4, 3), [0, 1, 3], { blocks: 2, change: (header) => ({ ...header, height: 9n }) }),
-    ],
+    ['broken_link', 'another state in the first block', altered({ stateRoot: '66'.repeat(32) }, 0)],
+    ['broken_link', 'a view that does not grow', certified({ view: 5n }, 2)],
+    ['broken_link', 'a time that does not grow', certified({ timestamp: 9n }, 2)],
+    ['broken_link', 'a height that does not grow', certified({ height: 9n }, 2)],
     ['wrong_position', 'another height', ({ position }) => ({ position: { ...position, height: 4n } })],
     ['wrong_position', 'another index', ({ position }) => ({ position: { ...position, index: 1 } })],
     ['wrong_position', 'another size', ({ proof }) => ({ proof: { ...proof, size: 2n } })],
@@ -162,17 +136,8 @@ describe('each test of the specification', () => {
       'a signature made for another chain',
       (real) => ({ certificate: certify('22'.repeat(32), real.certificate.statement, [0, 1, 2]) }),
     ],
-    [
-      'out_of_range',
-      'a time beyond the year 9999',
-      () =>
-        receiptOf(network(4, 3), [0, 1, 3], { change: (header) => ({ ...header, timestamp: 253_402_300_800_000n }) }),
-    ],
-    [
-      'out_of_range',
-      'a height beyond what can be shown',
-      () => receiptOf(network(4, 3), [0, 1, 3], { change: (header) => ({ ...header, height: 2n ** 53n }) }),
-    ],
+    ['out_of_range', 'a time beyond the year 9999', certified({ timestamp: 253_402_300_800_000n }, 1)],
+    ['out_of_range', 'a height beyond what can be shown', certified({ height: 2n ** 53n }, 1)],
   ])('%s: %s', async (reason, _, change) => {
     const check = await judged({ ...receipt, ...(await change(receipt)) });
     expect(check).toMatchObject({ verdict: 'invalid', reason, detail: expect.any(String), signers: [], height: 0 });

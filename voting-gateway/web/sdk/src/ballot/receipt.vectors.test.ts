@@ -1,4 +1,3 @@
-// @vitest-environment node
 /**
  * Receipts that the vectors pin, and every way to damage them: none holds, none throws, none hangs.
  */

@@ -15,8 +15,10 @@ const VECTORS = join(import.meta.dirname, '../../../../../voting-core/tests/vect
 /** One vector. Its other fields depend on the file. */
 export type Vector = Record<string, unknown> & { name: string; hex: string; type?: string; digest: string };
 
+export const vectorBytes = (file: string): Buffer => readFileSync(join(VECTORS, file));
+
 export function vectors<T = Vector[]>(file: string): T {
-  return JSON.parse(readFileSync(join(VECTORS, file), 'utf-8')) as T;
+  return JSON.parse(vectorBytes(file).toString()) as T;
 }
 
 export function vectorsOf(file: string, type: string): Vector[] {

@@ -1,4 +1,3 @@
-// @vitest-environment node
 /**
  * The bytes of version 1: everything this program encodes, decodes, hashes and signs is what the vectors pin.
  */

@@ -1,4 +1,3 @@
-// @vitest-environment node
 /** Sums and their decryption, byte for byte as the vectors have them, and everything that is refused. */
 import { describe, expect, it } from 'vitest';
 
@@ -48,16 +47,16 @@ const shares: KeyShare[] = (ceremony?.shares ?? []).map((share, at) => ({
 }));
 const share = (index: number): KeyShare => shares[index - 1] as KeyShare;
 
-function added(): Aggregate {
-  const aggregate = new Aggregate(election, contests);
-  for (const { hex: bytes, weight } of vector?.ballots ?? []) {
+function added(ballots: DecryptionVector['ballots'], electionHash = election): Aggregate {
+  const aggregate = new Aggregate(electionHash, contests);
+  for (const { hex: bytes, weight } of ballots) {
     const ballot = decode(ballotContent, unhex(bytes), 61_440);
     aggregate.add(verify({ id: ballot.election, electionHash: election, key, contests }, ballot), BigInt(weight));
   }
   return aggregate;
 }
 
-const all = added();
+const all = added(vector.ballots);
 const sums = (): Aggregate => all;
 const parts = vector.parts.map((bytes) => decodePart(unhex(bytes)));
 const totals = vector.totals.map((contest) => contest.map(BigInt));
@@ -84,18 +83,11 @@ describe('sums', () => {
   });
 
   it('are not those of fewer ballots, other weights or another election', () => {
-    const hashOf = (change: (given: { hex: string; weight: number }[]) => { hex: string; weight: number }[], electionHash = election) => {
-      const aggregate = new Aggregate(electionHash, contests);
-      for (const { hex: bytes, weight } of change(vector.ballots)) {
-        const ballot = decode(ballotContent, unhex(bytes), 61_440);
-        aggregate.add(verify({ id: ballot.election, electionHash: election, key, contests }, ballot), BigInt(weight));
-      }
-      return aggregate.hash();
-    };
-    expect(hashOf((all) => [...all].reverse()), 'the order does not matter').toBe(vector.aggregate);
-    expect(hashOf((all) => all.slice(1))).not.toBe(vector.aggregate);
-    expect(hashOf((all) => all.map((one) => ({ ...one, weight: one.weight + 1 })))).not.toBe(vector.aggregate);
-    expect(hashOf((all) => all, '00'.repeat(64))).not.toBe(vector.aggregate);
+    const { ballots } = vector;
+    expect(added([...ballots].reverse()).hash(), 'the order does not matter').toBe(vector.aggregate);
+    expect(added(ballots.slice(1)).hash()).not.toBe(vector.aggregate);
+    expect(added(ballots.map((one) => ({ ...one, weight: one.weight + 1 }))).hash()).not.toBe(vector.aggregate);
+    expect(added(ballots, '00'.repeat(64)).hash()).not.toBe(vector.aggregate);
   });
 });
 
@@ -162,20 +154,14 @@ describe('decryption', () => {
     for (let at = 0; at < bytes.length; at += 3) {
       const changed = bytes.slice();
       changed[at] = (changed[at] ?? 0) ^ (1 << at % 8);
-      let held = true;
-      try {
-        verifyPartial(sums(), decodePart(changed), trustees[0] as TrusteeKey);
-      } catch {
-        held = false;
-      }
-      expect(held, `byte ${at}`).toBe(false);
+      expect(() => verifyPartial(sums(), decodePart(changed), trustees[0] as TrusteeKey), `byte ${at}`).toThrow();
     }
   });
 });
 
-describe('small sums', () => {
-  const times = (value: bigint) => timesPublic(Point.BASE, value);
+const times = (value: bigint) => timesPublic(Point.BASE, value);
 
+describe('small sums', () => {
   it('are found up to the bound and not beyond', () => {
     for (const bound of [0n, 1n, 2n, 3n, 99n, 1_000n]) {
       const table = new DiscreteLog(bound);
@@ -201,9 +187,6 @@ it('multiplies many points at once', () => {
     });
     const expected = terms.reduce((sum, [, scalar], at) => sum + scalar * BigInt(at), 0n);
     expect(sumOf(terms).equals(timesPublic(Point.BASE, expected)), `${length} points`).toBe(true);
-  }
-  function times(value: bigint) {
-    return timesPublic(Point.BASE, value);
   }
 });
 

@@ -10,19 +10,7 @@ import { decodePoint, type Element, encodePoint, Point, toScalar } from './group
 import { open, type Sealing, verify, verifyBatch } from './index.js';
 import { decodeRow, encodeRow } from './ranking.js';
 import { Sealer } from './seal.js';
-import { draws } from './testing.js';
-
-const ranked = (options: number, change: Partial<SealedContest> = {}): SealedContest => ({
-  form: 'ranking',
-  options,
-  max_value: options,
-  min: 1,
-  max: options,
-  allow_blank: true,
-  withdrawn: [],
-  equal_ranks: true,
-  ...change,
-});
+import { draws, rankedContest } from './testing.js';
 
 function randomRanking(options: number, random: () => number): Selection {
   const left = Array.from({ length: options }, (_, option) => option);
@@ -39,7 +27,7 @@ describe('a row', () => {
   it('gives back any ranking, at every width', () => {
     const random = numbers(1);
     for (let options = 1; options <= 100; options += 1) {
-      const [contest, selection] = [ranked(options), randomRanking(options, random)];
+      const [contest, selection] = [rankedContest(options), randomRanking(options, random)];
       const row = encodeRow(contest, valuesOf(contest, selection) ?? []);
       expect(row).toHaveLength(Math.ceil(options / 30));
       expect(decodeRow(contest, row)).toEqual(selection);
@@ -48,7 +36,7 @@ describe('a row', () => {
 
   it('of any bytes is invalid, or else the only row of its ranking', () => {
     const random = numbers(2);
-    const contest = ranked(4);
+    const contest = rankedContest(4);
     const verdicts = Array.from({ length: 300 }, () => {
       const ranks = Array.from({ length: 4 }, () => Math.floor(random() * 4));
       const selection = decodeRow(contest, encodeRow(contest, ranks));
@@ -69,12 +57,12 @@ describe('a row', () => {
     ['too few options', [1, 0, 0], { min: 2 }],
     ['no option where blank is not allowed', [0, 0, 0], { allow_blank: false }],
   ])('with %s is invalid', (_, bytes, rules) => {
-    const contest = ranked(3, rules);
+    const contest = rankedContest(3, rules);
     expect(decodeRow(contest, encodeRow(contest, bytes))).toBeNull();
   });
 
   it('with a later point for the same bytes is invalid', () => {
-    const contest = ranked(3);
+    const contest = rankedContest(3);
     const bytes = unhex(encodePoint(encodeRow(contest, [1, 2, 0])[0] as Element));
     let later: Element | null = null;
     for (let first = (bytes[0] ?? 0) + 2; !later; first += 2) later = decodePoint(hex(Uint8Array.of(first, ...bytes.subarray(1))));
@@ -83,7 +71,7 @@ describe('a row', () => {
 });
 
 describe('a sealed ranking', () => {
-  const contest = ranked(31);
+  const contest = rankedContest(31);
   const election: Sealing = {
     id: '7a'.repeat(16),
     electionHash: 'e1'.repeat(64),
@@ -134,21 +122,9 @@ describe('a sealed ranking', () => {
     ['a response is changed', () => withBranch({ response: toScalar(1n) }), 'sealed_range'],
   ])('is refused if %s', (_, forged, code) => {
     expect(() => verify(election, forged())).toThrow(code);
-    expect(verifyBatch(election, [ballot, forged(), ballot])).toMatchObject([
-      [
-        [
-          [{}, {}],
-          [{}, {}],
-        ],
-      ],
-      { code },
-      [
-        [
-          [{}, {}],
-          [{}, {}],
-        ],
-      ],
-    ]);
+    const pair = [{}, {}];
+    const accepted = [[pair, pair]];
+    expect(verifyBatch(election, [ballot, forged(), ballot])).toMatchObject([accepted, { code }, accepted]);
   });
 
   it('is not opened by other randomness, with a value, or to an invalid row', () => {

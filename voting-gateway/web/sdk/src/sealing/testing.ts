@@ -1,5 +1,6 @@
-/** Test support: the vectors of sealed elections, and seeded random bytes. */
+/** Test support: the vectors of sealed elections, seeded random bytes, and a ranked contest. */
 import { vectors } from '../ballot/testing.js';
+import type { SealedContest } from './contest.js';
 import { type Random, seededRandom } from './random.js';
 
 export interface SealedVector {
@@ -14,3 +15,15 @@ export const sealedVectors = <T extends SealedVector>(kind: string): T[] => all.
 
 /** The random bytes of a vector's seed. */
 export const draws = (seed: string): Random => seededRandom(new TextEncoder().encode(seed));
+
+export const rankedContest = (options: number, change: Partial<SealedContest> = {}): SealedContest => ({
+  form: 'ranking',
+  options,
+  max_value: options,
+  min: 1,
+  max: options,
+  allow_blank: true,
+  withdrawn: [],
+  equal_ranks: true,
+  ...change,
+});

@@ -1,7 +1,7 @@
-// @vitest-environment node
 /** Sealing, hashing, verification and refusals match the vectors byte for byte. */
 import { describe, expect, it } from 'vitest';
 
+import { PLAIN } from '../audit/testing.js';
 import { ballotContent, type BallotContent, parseSignedBallot, type Selection, signBallot, signedBytes } from '../ballot/ballot.js';
 import { codeOfHash } from '../ballot/code.js';
 import { decode, encode, hex, Malformed, unhex } from '../ballot/codec.js';
@@ -267,14 +267,8 @@ describe('elections', () => {
 
   it('have contests that can be sealed, or cannot', () => {
     const contest: DefinedContest = {
-      title: 'Who?',
-      method: 'plurality',
-      seats: 1,
-      min: 1,
+      ...PLAIN,
       max: 2,
-      allow_blank: true,
-      max_score: 0,
-      thresholds: { majority: 'most-votes', quorum_percent: 0 },
       withdrawn: [1],
       options: [{ name: 'Ada' }, { name: 'Bob' }, { name: 'Cyd' }],
     };

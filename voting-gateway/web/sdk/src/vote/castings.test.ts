@@ -3,6 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Problem } from '../api/problem.js';
 import type { BallotStatus, Election, Receipt } from '../api/types.js';
 import type { ReceiptCheck, SignedBallot } from '../ballot/index.js';
+import { numbers } from '../ballot/testing.js';
 import { delayOf, isFailure, isUnderWay } from './cast.js';
 import { type Casting, Castings, type FilledBallot, isSameSlot, isSettled, type Note, type Slot } from './castings.js';
 import type { Fate } from './fate.js';
@@ -200,17 +201,6 @@ function brokenLaws(world: World): string[] {
   return broken;
 }
 
-/** mulberry32. */
-function randomOf(seed: number): () => number {
-  let state = seed;
-  return () => {
-    state = (state + 0x6d2b79f5) | 0;
-    let mixed = Math.imul(state ^ (state >>> 15), state | 1);
-    mixed ^= mixed + Math.imul(mixed ^ (mixed >>> 7), mixed | 61);
-    return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
-  };
-}
-
 /** What can happen next, and how often. */
 function eventsOf(world: World, random: () => number): [name: string, weight: number, happen: () => unknown][] {
   const pick = <T>(items: readonly T[]): T => items[Math.floor(random() * items.length)] as T;
@@ -257,7 +247,7 @@ afterEach(() => {
 it('shows success exactly when it is deserved, and never drops a ballot without a word', async () => {
   const reached = new Set<string>();
   for (let seed = 1; seed <= SEEDS; seed++) {
-    const random = randomOf(seed);
+    const random = numbers(seed);
     vi.spyOn(Math, 'random').mockImplementation(random);
     const world = new World();
     const events = eventsOf(world, random).flatMap((event) => Array.from({ length: event[1] }, () => event));

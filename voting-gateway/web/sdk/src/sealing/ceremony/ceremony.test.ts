@@ -1,4 +1,3 @@
-// @vitest-environment node
 /** Key ceremonies: as the vectors have them byte for byte, and everything that Rust refuses is refused. */
 import { describe, expect, it } from 'vitest';
 

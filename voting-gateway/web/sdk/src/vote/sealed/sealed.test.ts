@@ -4,6 +4,7 @@ import 'fake-indexeddb/auto';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { Problem } from '../../api/problem.js';
 import type { Election } from '../../api/types.js';
+import { definitionOf, PLAIN } from '../../audit/testing.js';
 import { absent } from '../../ballot/absent.js';
 import { makeBallot, parseSignedBallot, type Selection } from '../../ballot/ballot.js';
 import { fromBase64, toBase64 } from '../../ballot/base64.js';
@@ -66,31 +67,8 @@ async function proofOf(context: string, id = election.id): Promise<string> {
 beforeAll(async () => {
   const trustee = (number: number) => ({ number, name: `Trustee ${number}`, key: hex(publicKey(new Uint8Array(32).fill(number))), fingerprint: '', active: true, decrypted: false });
   const defined = {
-    id: '7a'.repeat(16),
-    title: 'Shed',
-    description: '',
-    contests: [
-      {
-        title: 'Shall we?',
-        method: 'plurality',
-        seats: 1,
-        min: 1,
-        max: 1,
-        allow_blank: true,
-        max_score: 0,
-        thresholds: { majority: 'most-votes', quorum_percent: 0 },
-        withdrawn: [],
-        options: [{ name: 'Yes' }, { name: 'No' }, { name: 'Later' }],
-      },
-    ],
-    start_date: '2030-01-01T00:00:00.000Z',
-    end_date: '2030-01-02T00:00:00.000Z',
-    timing: 'officer',
-    revote: 'first-counts',
-    secrecy: 'sealed',
-    results: 'public',
-    registrar: '33'.repeat(32),
-    created_by: 'Office',
+    ...definitionOf({ revote: 'first-counts' }),
+    contests: [{ ...PLAIN, options: [{ name: 'Yes' }, { name: 'No' }, { name: 'Later' }] }],
     chain: await chainId(await genesisDigest(four), 0),
     sealing: {
       threshold: 2,
