@@ -6,7 +6,7 @@ import { api } from '../../../api/client';
 import { responseBody } from '../../../api/http';
 import { getElectionDetails } from '../../../services/elections';
 import type { MemberGroup } from '../../../services/members';
-import { type Card, getCard } from '../../members/service';
+import { type Card, getCard, type MemberDetails } from '../../members/service';
 import { byColumn } from '../audience';
 import { uploadOf } from '../list/upload';
 import { requestLateVoters, withAudiences } from '../service';
@@ -15,15 +15,8 @@ import { NO_LIST } from '../voterList';
 /** The cell of somebody who is in none of a column's groups. */
 export const NO_GROUP = '-';
 
-export interface Newcomer {
-  number?: string;
-  email?: string;
-  name: string;
-  /** With a decimal point. */
-  weight: string;
-  postal?: string;
-  language?: string;
-}
+/** Their weight has a decimal point. */
+export type Newcomer = Omit<MemberDetails, 'groups'> & { weight: string };
 
 const line = (cells: string[]): string => cells.map((cell) => `"${cell.trim().replaceAll('"', '""')}"`).join(',');
 

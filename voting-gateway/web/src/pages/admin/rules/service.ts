@@ -1,6 +1,6 @@
 /** API calls for rules: reading them back, and the organisation's saved ones. */
 import { queryOptions } from '@tanstack/react-query';
-import type { NewContest } from 'voting-sdk/api/types';
+import type { NewContest, Schemas } from 'voting-sdk/api/types';
 import { api } from '../../../api/client';
 import { expectSuccess, responseBody } from '../../../api/http';
 import type { Decided, RulesFile } from './file';
@@ -14,19 +14,10 @@ export interface ReadingRequest {
   language: string;
 }
 
-export interface Reading {
+export interface Reading extends Omit<Schemas['RulesReading'], 'document' | 'contest' | 'cautions'> {
   document: RulesFile;
-  text: string;
   contest: Decided;
-  sentences: string[];
-  /** What is allowed but probably not meant. */
   cautions?: string[];
-  /** The columns of a table of labels that no rule uses. */
-  unused_columns?: string[];
-  /** What else that table has that was not read, in English. */
-  table_notes?: string[];
-  /** A contradiction. Its reason is in English. */
-  problem?: { field: string; reason: string };
 }
 
 export interface SavedRules {
