@@ -14,6 +14,7 @@ import { GroupRisks } from '../meeting/GroupRisks';
 import { partnerQuery } from '../partner/service';
 import { areFewBallots, hasTrustees } from '../sealed/sealing';
 import { ActionDialog, useRequiredText } from './ActionDialog';
+import { Checkbox } from './fields';
 import { MomentField } from './MomentField';
 import { exactly, utcOf } from './moment';
 import { ShortfallNotice, useShortfall } from './Shortfall';
@@ -125,10 +126,11 @@ function ConfirmClose({ election, voted, ...dialog }: ConfirmCloseProps) {
       {!shortfall && hasTrustees(election) && <p>{t('closeSealed')}</p>}
       {hasResult && mayTie && <p>{t('closeTie')}</p>}
       {hasResult && !hasTrustees(election) && (
-        <label className="check">
-          <input type="checkbox" checked={publishes} onChange={(event) => setPublishes(event.target.checked)} />
-          {t(election.paper || election.struck || mayTie ? 'closePublishLater' : 'closePublish')}
-        </label>
+        <Checkbox
+          label={t(election.paper || election.struck || mayTie ? 'closePublishLater' : 'closePublish')}
+          checked={publishes}
+          onChange={setPublishes}
+        />
       )}
       {!publishes && reported?.partner.shows_held_results && (
         <Notice tone="warning" urgent>

@@ -19,7 +19,7 @@ import { Button } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
 import { toast } from '../../ui/toasts';
 import { AdminProblem } from './AdminProblem';
-import { SelectField } from './fields';
+import { Checkbox, SelectField } from './fields';
 import { GroupPicker } from './GroupPicker';
 import { JobProgress } from './JobProgress';
 import { ProblemText } from './list/ProblemText';
@@ -103,12 +103,7 @@ function Sources({ id, summary, earlier }: { id: string; summary: MemberSummary;
       <div className="stack-tight" aria-live="polite">
         {data && <Outcome filled={data} />}
       </div>
-      {(replace || (data?.others ?? 0) > 0) && (
-        <label className="check">
-          <input type="checkbox" checked={replace} onChange={({ target }) => setReplace(target.checked)} />
-          {t('replace')}
-        </label>
-      )}
+      {(replace || (data?.others ?? 0) > 0) && <Checkbox label={t('replace')} checked={replace} onChange={setReplace} />}
       {error && <AdminProblem error={error} />}
       {filling.isPending && <JobProgress label={t('filling')} />}
       <div hidden={isNeedless}>

@@ -1,6 +1,7 @@
 import type { ReactElement } from 'react';
 import { useTranslations } from 'use-intl';
 import type { GroupColumn, MemberGroup } from '../../services/members';
+import { Checkbox } from './fields';
 
 interface GroupPickerProps {
   columns: GroupColumn[];
@@ -22,14 +23,12 @@ export function GroupPicker({ columns, chosen, onChange }: GroupPickerProps): Re
             {groups.map(({ value, members }) => {
               const others = chosen.filter((group) => group.column !== column || group.value !== value);
               return (
-                <label key={value} className="check">
-                  <input
-                    type="checkbox"
-                    checked={others.length < chosen.length}
-                    onChange={({ target }) => onChange(target.checked ? [...others, { column, value }] : others)}
-                  />
-                  {t('group', { name: value || t('noValue'), members })}
-                </label>
+                <Checkbox
+                  key={value}
+                  label={t('group', { name: value || t('noValue'), members })}
+                  checked={others.length < chosen.length}
+                  onChange={(isOn) => onChange(isOn ? [...others, { column, value }] : others)}
+                />
               );
             })}
           </div>

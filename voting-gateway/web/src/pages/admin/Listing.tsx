@@ -4,6 +4,7 @@ import { useTranslations } from 'use-intl';
 import { isDraft, isOver } from 'voting-sdk/api/phases';
 import { Link } from 'wouter';
 import { Field } from '../../ui/Field';
+import { TitledSection } from './TitledSection';
 
 /** A shorter list is taken in at a glance. */
 const MIN_SEARCHED = 6;
@@ -68,12 +69,9 @@ export function Listing({ kind, all }: ListingProps): ReactNode {
 function Group({ name, title, rows }: { name: string; title: string; rows: Listed[] }): ReactNode {
   if (rows.length === 0) return null;
   return (
-    <section className="stack-tight" aria-labelledby={`group-${name}`}>
-      <h2 id={`group-${name}`} className="h3">
-        {title}
-      </h2>
+    <TitledSection id={`group-${name}`} title={title} className="stack-tight">
       <Rows rows={rows} />
-    </section>
+    </TitledSection>
   );
 }
 

@@ -8,6 +8,8 @@ import { Button } from '../../ui/Button';
 import { Dialog } from '../../ui/Dialog';
 import { toast } from '../../ui/toasts';
 import { AdminProblem } from './AdminProblem';
+import { ConfirmButtons } from './ConfirmButtons';
+import { Checkbox } from './fields';
 
 /** The names of the selected voters, by label. It lasts across pages and searches. */
 export type Selection = ReadonlyMap<string, string>;
@@ -37,15 +39,12 @@ export function SelectVoter({
   onChange,
 }: SelectionProps & { voter: VoterItem; isDisabled: boolean }): ReactElement {
   return (
-    <label className="check">
-      <input
-        type="checkbox"
-        disabled={isDisabled}
-        checked={selection.has(voter.label)}
-        onChange={({ target }) => onChange(withVoters(selection, [voter], target.checked))}
-      />
-      {voter.name || voter.label}
-    </label>
+    <Checkbox
+      label={voter.name || voter.label}
+      disabled={isDisabled}
+      checked={selection.has(voter.label)}
+      onChange={(isOn) => onChange(withVoters(selection, [voter], isOn))}
+    />
   );
 }
 
@@ -74,14 +73,7 @@ export function SelectionBar({
   const names = [...selection.values()].slice(0, MAX_NAMED).join(', ');
   return (
     <div className="row">
-      <label className="check">
-        <input
-          type="checkbox"
-          checked={hasAll}
-          onChange={({ target }) => onChange(withVoters(selection, removable, target.checked))}
-        />
-        {t('all')}
-      </label>
+      <Checkbox label={t('all')} checked={hasAll} onChange={(isOn) => onChange(withVoters(selection, removable, isOn))} />
       <Button aria-disabled={count === 0} onClick={() => setIsAsking(true)}>
         {t('remove', { count })}
       </Button>
@@ -92,14 +84,7 @@ export function SelectionBar({
         open={isAsking}
         title={t('title', { count })}
         onDismiss={removing.isPending ? undefined : () => setIsAsking(false)}
-        actions={
-          <>
-            <Button variant="primary" busy={removing.isPending} onClick={() => removing.mutate()}>
-              {t('confirm')}
-            </Button>
-            <Button onClick={() => setIsAsking(false)}>{t('keep')}</Button>
-          </>
-        }
+        actions={<ConfirmButtons confirm={t('confirm')} back={t('keep')} mutation={removing} onBack={() => setIsAsking(false)} />}
       >
         <p>{t('body', { names, more: Math.max(0, count - MAX_NAMED) })}</p>
         {removing.error && <AdminProblem error={removing.error} />}

@@ -1,5 +1,5 @@
 /** Form fields that complement `ui/Field`. */
-import { useId, useState, type ReactNode } from 'react';
+import { useId, useState, type AriaAttributes, type ReactNode } from 'react';
 import { Field, FieldError } from '../../ui/Field';
 import { optionClass } from '../../ui/option';
 
@@ -133,12 +133,25 @@ export function NumberField({ id, label, hint, error, value, defaultValue, max, 
   );
 }
 
-interface CheckProps {
+interface CheckboxProps extends AriaAttributes {
   id?: string;
   label: string;
-  hint?: string;
   checked: boolean;
+  disabled?: boolean;
   onChange: (checked: boolean) => void;
+}
+
+export function Checkbox({ label, onChange, ...input }: CheckboxProps) {
+  return (
+    <label className="check">
+      <input {...input} type="checkbox" onChange={({ target }) => onChange(target.checked)} />
+      {label}
+    </label>
+  );
+}
+
+interface CheckProps extends Pick<CheckboxProps, 'id' | 'label' | 'checked' | 'onChange'> {
+  hint?: string;
 }
 
 /** A tick box with a hint below it. */
@@ -146,10 +159,7 @@ export function CheckField({ label, checked, onChange, ...rest }: CheckProps) {
   const described = useDescribed(rest);
   return (
     <div>
-      <label className="check">
-        <input {...described} type="checkbox" checked={checked} onChange={({ target }) => onChange(target.checked)} />
-        {label}
-      </label>
+      <Checkbox {...described} label={label} checked={checked} onChange={onChange} />
       {rest.hint && (
         <p id={`${described.id}-hint`} className="field-hint">
           {rest.hint}

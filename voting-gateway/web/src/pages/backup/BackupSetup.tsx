@@ -7,6 +7,7 @@ import { Loaded } from '../../ui/Loaded';
 import { Notice } from '../../ui/Notice';
 import { toast } from '../../ui/toasts';
 import { AdminProblem } from '../admin/AdminProblem';
+import { ConfirmButtons } from '../admin/ConfirmButtons';
 import { CopyNotice } from '../admin/CopyNotice';
 import { PlaceForm } from './PlaceForm';
 import { RecoveryKey } from './RecoveryKey';
@@ -70,14 +71,7 @@ function EndButton({ onEnded }: { onEnded: (setup: CopySetup) => void }): ReactE
   const [isAsking, setIsAsking] = useState(false);
   const ending = useMutation({ mutationFn: endCopy, onSuccess: onEnded });
   const keep = (): void => setIsAsking(false);
-  const answers = (
-    <>
-      <Button variant="primary" busy={ending.isPending} onClick={() => ending.mutate()}>
-        {t('confirm')}
-      </Button>
-      <Button onClick={keep}>{t('keep')}</Button>
-    </>
-  );
+  const answers = <ConfirmButtons confirm={t('confirm')} back={t('keep')} mutation={ending} onBack={keep} />;
   return (
     <>
       <Button onClick={() => setIsAsking(true)}>{t('confirm')}</Button>

@@ -10,6 +10,7 @@ import { electionQuery } from '../../services/elections';
 import { Button } from '../../ui/Button';
 import { Loaded } from '../../ui/Loaded';
 import { Notice } from '../../ui/Notice';
+import { Checkbox } from '../admin/fields';
 import { ElectionFrame } from '../admin/frame/ElectionFrame';
 import { VoterPages } from '../admin/frame/VoterPages';
 import { reachQuery } from '../admin/service';
@@ -63,15 +64,17 @@ function Form({ election, links, choices, onChange }: FormProps) {
       <h2 className="h3">{t('title')}</h2>
       {election.roll_outdated && <Notice tone="warning" title={t('outdated')} />}
       <p>{t('lead', { count: unreached })}</p>
-      <label className="check">
-        <input type="checkbox" checked={choices.forAll} onChange={({ target }) => onChange({ ...choices, forAll: target.checked })} />
-        {t('forAll', { count: links.length })}
-      </label>
+      <Checkbox
+        label={t('forAll', { count: links.length })}
+        checked={choices.forAll}
+        onChange={(isOn) => onChange({ ...choices, forAll: isOn })}
+      />
       {election.paper && (
-        <label className="check">
-          <input type="checkbox" checked={choices.withBallots} onChange={({ target }) => onChange({ ...choices, withBallots: target.checked })} />
-          {t('withBallots')}
-        </label>
+        <Checkbox
+          label={t('withBallots')}
+          checked={choices.withBallots}
+          onChange={(isOn) => onChange({ ...choices, withBallots: isOn })}
+        />
       )}
       <div className="row">
         <Button variant="primary" aria-disabled={isEmpty} onClick={() => print()}>

@@ -9,6 +9,7 @@ import type { Locale } from '../../preferences';
 import { Loaded } from '../../ui/Loaded';
 import { ProblemNotice } from '../../ui/problems';
 import { Skeleton } from '../../ui/Skeleton';
+import { Checkbox } from '../admin/fields';
 import { fileQuery } from '../files/service';
 import { meetingQuery } from '../meeting/api';
 import { type Call, type MeetingNotice, partsOf, type Style } from '../meeting/notice/parts';
@@ -90,18 +91,8 @@ function Letters({ election, links, notice, call, texts }: LettersProps & Materi
   return (
     <>
       <div className="no-print stack-tight" style={{ marginBlock: 'var(--s16)' }}>
-        {hashes.length > 0 && (
-          <label className="check">
-            <input type="checkbox" checked={withStatements} onChange={(event) => setWithStatements(event.target.checked)} />
-            {t('withStatements')}
-          </label>
-        )}
-        {hasOdd && (
-          <label className="check">
-            <input type="checkbox" checked={isTwoSided} onChange={(event) => setTwoSided(event.target.checked)} />
-            {t('twoSided')}
-          </label>
-        )}
+        {hashes.length > 0 && <Checkbox label={t('withStatements')} checked={withStatements} onChange={setWithStatements} />}
+        {hasOdd && <Checkbox label={t('twoSided')} checked={isTwoSided} onChange={setTwoSided} />}
         {hasOdd && !isTwoSided && <p role="alert">{t('oneSided')}</p>}
         {statements.error && <ProblemNotice error={statements.error} />}
         <div ref={ruler} aria-hidden style={{ blockSize: 0, overflow: 'hidden', visibility: 'hidden' }}>

@@ -14,8 +14,10 @@ import { Field } from '../../ui/Field';
 import { Loaded } from '../../ui/Loaded';
 import { Notice } from '../../ui/Notice';
 import { AdminProblem } from '../admin/AdminProblem';
+import { ConfirmButtons } from '../admin/ConfirmButtons';
 import { SelectField, TextArea } from '../admin/fields';
 import { reachQuery } from '../admin/service';
+import { TitledSection } from '../admin/TitledSection';
 import { LanguageField } from './LanguageField';
 import { type DefaultTexts, defaultTextsQuery, type Kind, languageQuery, type Mailings, preview, send, sendTest } from './service';
 
@@ -35,10 +37,7 @@ export function Compose({ election, mails }: { election: Election; mails: Mailin
   const kinds = kindsIn(election);
   const isEarly = isDraft(election.phase);
   return (
-    <section className="stack" aria-labelledby="write">
-      <h2 id="write" className="h3">
-        {t('title')}
-      </h2>
+    <TitledSection id="write" title={t('title')}>
       {kinds.length === 0 ? (
         <p className="muted">{t(isEarly ? 'early' : 'resultLater')}</p>
       ) : (
@@ -47,7 +46,7 @@ export function Compose({ election, mails }: { election: Election; mails: Mailin
           {(usual) => <Form key={kinds[0]} election={election} kinds={kinds} usual={usual} mails={mails} />}
         </Loaded>
       )}
-    </section>
+    </TitledSection>
   );
 }
 
@@ -187,12 +186,12 @@ function Form({ election, kinds, usual, mails: { mailings } }: FormProps) {
         title={t('confirm.title')}
         onDismiss={() => setAsks(false)}
         actions={
-          <>
-            <Button variant="primary" busy={sending.isPending} onClick={() => sending.mutate()}>
-              {sending.isPending ? t('confirm.sending') : sendLabel}
-            </Button>
-            <Button onClick={() => setAsks(false)}>{t('confirm.back')}</Button>
-          </>
+          <ConfirmButtons
+            confirm={sending.isPending ? t('confirm.sending') : sendLabel}
+            back={t('confirm.back')}
+            mutation={sending}
+            onBack={() => setAsks(false)}
+          />
         }
       >
         <p>{t(`confirm.${nameOf(kind)}`)}</p>

@@ -9,8 +9,10 @@ import { ButtonLink } from '../../ui/Button';
 import { Loaded } from '../../ui/Loaded';
 import { Notice } from '../../ui/Notice';
 import { AdminProblem } from '../admin/AdminProblem';
+import { Checkbox } from '../admin/fields';
 import { ElectionFrame } from '../admin/frame/ElectionFrame';
 import { useNominations } from '../admin/nominations/summary';
+import { TitledSection } from '../admin/TitledSection';
 import { MailingList } from './MailingList';
 import { callMailingQuery, mailingsQuery, setSettings, type Mailings, type MailSettings } from './service';
 import { Compose, kindsIn } from './Compose';
@@ -94,20 +96,14 @@ function AutomaticMail({ id, settings }: { id: string; settings: MailSettings })
     onSettled: () => queries.invalidateQueries({ queryKey: ['mailings', id] }),
   });
   return (
-    <section className="stack-tight" aria-labelledby="by-itself">
-      <h2 id="by-itself" className="h3">
-        {t('title')}
-      </h2>
-      <label className="check">
-        <input
-          type="checkbox"
-          checked={setting.isPending ? setting.variables : settings.recorded}
-          onChange={(event) => setting.mutate(event.target.checked)}
-        />
-        {t('recorded')}
-      </label>
+    <TitledSection id="by-itself" title={t('title')} className="stack-tight">
+      <Checkbox
+        label={t('recorded')}
+        checked={setting.isPending ? setting.variables : settings.recorded}
+        onChange={(isOn) => setting.mutate(isOn)}
+      />
       <p className="small muted">{t('hint')}</p>
       {setting.error && <AdminProblem error={setting.error} />}
-    </section>
+    </TitledSection>
   );
 }

@@ -12,6 +12,7 @@ import { Table } from '../../ui/Table';
 import { TimeText } from '../../ui/TimeText';
 import { AdminProblem } from '../admin/AdminProblem';
 import { officePath } from '../admin/nominations/summary';
+import { TitledSection } from '../admin/TitledSection';
 import { resend, statusQuery, stop, unsentQuery, type MailedVoter, type Mailing } from './service';
 
 interface MailingListProps {
@@ -24,15 +25,12 @@ interface MailingListProps {
 export function MailingList({ id, mailings, call }: MailingListProps) {
   const t = useTranslations('mail.sent');
   return (
-    <section className="stack" aria-labelledby="sent">
-      <h2 id="sent" className="h3">
-        {t('title')}
-      </h2>
+    <TitledSection id="sent" title={t('title')}>
       {mailings.map((mailing) => (
         <MailingCard key={mailing.number} id={id} mailing={mailing} />
       ))}
       {call && <MailingCard id={id} mailing={call} isCall />}
-    </section>
+    </TitledSection>
   );
 }
 

@@ -10,6 +10,7 @@ import { Notice } from '../../ui/Notice';
 import { Page } from '../../ui/Page';
 import { toast } from '../../ui/toasts';
 import { AdminProblem } from '../admin/AdminProblem';
+import { ConfirmButtons } from '../admin/ConfirmButtons';
 import { StatusNotices } from '../mail/StatusNotices';
 import { SetupForm } from './SetupForm';
 import { askForConsent, handInConsent, remove, type SetupState, sendTest, setupQuery } from './service';
@@ -137,20 +138,7 @@ function RemoveButton({ onRemoved }: { onRemoved: (state: SetupState) => Promise
         open={asks}
         title={t('title')}
         onDismiss={leave}
-        actions={
-          <>
-            <Button
-              variant="primary"
-              busy={removing.isPending}
-              onClick={() => {
-                removing.mutate();
-              }}
-            >
-              {t('confirm')}
-            </Button>
-            <Button onClick={leave}>{common('cancel')}</Button>
-          </>
-        }
+        actions={<ConfirmButtons confirm={t('confirm')} back={common('cancel')} mutation={removing} onBack={leave} />}
       >
         <p>{t('body')}</p>
         {removing.error && <AdminProblem error={removing.error} />}

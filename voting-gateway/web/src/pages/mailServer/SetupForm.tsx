@@ -7,7 +7,7 @@ import { CopyButton } from '../../ui/CopyButton';
 import { Field } from '../../ui/Field';
 import { localZone } from '../../ui/format';
 import { AdminProblem } from '../admin/AdminProblem';
-import { SelectField, TextArea } from '../admin/fields';
+import { Checkbox, SelectField, TextArea } from '../admin/fields';
 import { type Draft, draftOf, type Endpoint, fieldsOf, needsTenant, newDraft, OTHER, PORTS, requestOf } from './draft';
 import { type SetupState, save } from './service';
 
@@ -67,16 +67,7 @@ export function SetupForm({ state, onSaved }: { state: SetupState; onSaved: (sta
       <Field label={t('sender')} hint={t('senderHint')} required {...bind(part, 'sender')} />
       {isOther && <EndpointFields protocol="smtp" {...part} />}
       <SignIn state={state} {...part} />
-      <label className="check">
-        <input
-          type="checkbox"
-          checked={draft.readsBounces}
-          onChange={(event) => {
-            change({ readsBounces: event.target.checked });
-          }}
-        />
-        {t('bounces')}
-      </label>
+      <Checkbox label={t('bounces')} checked={draft.readsBounces} onChange={(isOn) => change({ readsBounces: isOn })} />
       <p className="small muted">{t('bouncesHint')}</p>
       {isOther && draft.readsBounces && <EndpointFields protocol="imap" {...part} />}
       <NumberField label={t('perDay')} hint={t('perDayHint')} name="perDay" {...part} />

@@ -10,9 +10,11 @@ import { Button } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
 import { toast } from '../../ui/toasts';
 import { Translated } from '../admin/Differences';
+import { Checkbox } from '../admin/fields';
 import { JobProgress } from '../admin/JobProgress';
 import { ListImport } from '../admin/list/ListImport';
 import { type Upload, uploadRequest } from '../admin/list/upload';
+import { TitledSection } from '../admin/TitledSection';
 import { NO_LIST, type VoterList } from '../admin/voterList';
 import { Changes } from './Changes';
 
@@ -77,10 +79,7 @@ export function ImportMembers({ summary, onCancel, onImported }: ImportMembersPr
     onImported?.();
   };
   return (
-    <section className="stack" aria-labelledby="import">
-      <h2 id="import" className="h3">
-        {t('title')}
-      </h2>
+    <TitledSection id="import" title={t('title')}>
       <ListImport
         queryKey={[...QUERY_KEY, groupBy]}
         memory="members"
@@ -107,7 +106,7 @@ export function ImportMembers({ summary, onCancel, onImported }: ImportMembersPr
           <Button onClick={onCancel}>{t('cancel')}</Button>
         </div>
       )}
-    </section>
+    </TitledSection>
   );
 }
 
@@ -133,14 +132,12 @@ function GroupColumns({
       <p className="field-hint">{t('groupsHint')}</p>
       <div className="row row-checks">
         {names.map((name) => (
-          <label key={name} className="check">
-            <input
-              type="checkbox"
-              checked={isChosen(name)}
-              onChange={({ target }) => onChange(names.filter((other) => (other === name ? target.checked : isChosen(other))))}
-            />
-            {name}
-          </label>
+          <Checkbox
+            key={name}
+            label={name}
+            checked={isChosen(name)}
+            onChange={(isOn) => onChange(names.filter((other) => (other === name ? isOn : isChosen(other))))}
+          />
         ))}
       </div>
       {refusal !== undefined && (

@@ -13,6 +13,7 @@ import { Loaded } from '../../ui/Loaded';
 import { Page } from '../../ui/Page';
 import { toast } from '../../ui/toasts';
 import { AdminProblem } from '../admin/AdminProblem';
+import { ConfirmButtons } from '../admin/ConfirmButtons';
 import { MoreMenu } from '../admin/frame/MoreMenu';
 import { MemberDialog } from './MemberDialog';
 import { MemberPage } from './MemberPage';
@@ -109,14 +110,7 @@ function DeleteList(): ReactElement {
         open={isAsking}
         title={t('title')}
         onDismiss={deleting.isPending ? undefined : () => setIsAsking(false)}
-        actions={
-          <>
-            <Button variant="primary" busy={deleting.isPending} onClick={() => deleting.mutate()}>
-              {t('confirm')}
-            </Button>
-            <Button onClick={() => setIsAsking(false)}>{t('keep')}</Button>
-          </>
-        }
+        actions={<ConfirmButtons confirm={t('confirm')} back={t('keep')} mutation={deleting} onBack={() => setIsAsking(false)} />}
       >
         <p>{t('body')}</p>
         {deleting.error && <AdminProblem error={deleting.error} />}

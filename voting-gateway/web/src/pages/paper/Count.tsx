@@ -6,6 +6,7 @@ import type { Contest, Election } from 'voting-sdk/api/types';
 import { Button } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
 import { ScaleContext, useVotes } from '../../ui/votes';
+import { TitledSection } from '../admin/TitledSection';
 import { areFewBallots } from '../sealed/sealing';
 import { FiguresForm } from './FiguresForm';
 import { FiguresTable } from './FiguresTable';
@@ -17,10 +18,7 @@ export function Count({ election, status }: { election: Election; status: PaperS
   const counts = status.contests.filter(({ state }) => state !== 'not-needed');
   if (counts.length === 0) return null;
   return (
-    <section className="stack" aria-labelledby="count">
-      <h2 id="count" className="h3">
-        {t('title')}
-      </h2>
+    <TitledSection id="count" title={t('title')}>
       {status.stage === 'counting' && <p>{t('lead', { teller: status.teller ?? '' })}</p>}
       {counts.map((count) => {
         const contest = contests[count.contest];
@@ -30,7 +28,7 @@ export function Count({ election, status }: { election: Election; status: PaperS
           </ScaleContext.Provider>
         );
       })}
-    </section>
+    </TitledSection>
   );
 }
 

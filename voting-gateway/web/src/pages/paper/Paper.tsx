@@ -10,6 +10,7 @@ import { Notice } from '../../ui/Notice';
 import { ActionDialog } from '../admin/ActionDialog';
 import { ElectionFrame } from '../admin/frame/ElectionFrame';
 import { VoterPages } from '../admin/frame/VoterPages';
+import { TitledSection } from '../admin/TitledSection';
 import { areFewBallots } from '../sealed/sealing';
 import { Ballots } from './Ballots';
 import { Count } from './Count';
@@ -82,10 +83,7 @@ function SetAside({ id, status }: { id: string; status: PaperStatus }) {
   const t = useTranslations('paper.setAside');
   const voters = useQuery(setAsideQuery(id, status));
   return (
-    <section className="stack" aria-labelledby="set-aside">
-      <h2 id="set-aside" className="h3">
-        {t('title')}
-      </h2>
+    <TitledSection id="set-aside" title={t('title')}>
       <p>{t('lead')}</p>
       <Loaded query={voters}>
         {(voters) => (
@@ -96,7 +94,7 @@ function SetAside({ id, status }: { id: string; status: PaperStatus }) {
           </ul>
         )}
       </Loaded>
-    </section>
+    </TitledSection>
   );
 }
 
@@ -109,10 +107,7 @@ function Settle({ election: { id, sealing, contests }, status }: DeskProps) {
   const counted = precedence === 'paper-wins' ? marked : marked - bothWays;
   const least = sealing?.min_ballots ?? 0;
   return (
-    <section className="stack" aria-labelledby="settle">
-      <h2 id="settle" className="h3">
-        {t('title')}
-      </h2>
+    <TitledSection id="settle" title={t('title')}>
       <p>{t('lead')}</p>
       <div>
         <Button variant="primary" onClick={() => setAsked(marked)}>
@@ -141,6 +136,6 @@ function Settle({ election: { id, sealing, contests }, status }: DeskProps) {
           {sealing && counted > 0 && areFewBallots(counted) && <Notice tone="warning">{t('few', { count: counted })}</Notice>}
         </ActionDialog>
       )}
-    </section>
+    </TitledSection>
   );
 }

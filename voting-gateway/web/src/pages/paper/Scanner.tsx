@@ -3,6 +3,7 @@ import { useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
+import { TitledSection } from '../admin/TitledSection';
 import { PaperProblem } from './PaperProblem';
 import { ScanForm } from './ScanForm';
 import { mark, nameOf, type PaperVoter, useRefresh } from './service';
@@ -44,10 +45,7 @@ export function Scanner({ id }: { id: string }) {
     await refresh();
   };
   return (
-    <section className="stack" aria-labelledby="scan">
-      <h2 id="scan" className="h3">
-        {t('title')}
-      </h2>
+    <TitledSection id="scan" title={t('title')}>
       <ScanForm label={t('code')} hint={t('hint')} action={t('mark')} onCode={(code) => void send(code)}>
         {scans.length > SHOWN_LEN && (
           <Button variant="quiet" onClick={() => setScans(scans.filter(({ outcome }) => outcome === undefined))}>
@@ -66,7 +64,7 @@ export function Scanner({ id }: { id: string }) {
           </div>
         ))}
       </div>
-    </section>
+    </TitledSection>
   );
 }
 

@@ -6,6 +6,7 @@ import { announce } from '../../ui/announcer';
 import { Button } from '../../ui/Button';
 import { Field } from '../../ui/Field';
 import { Loaded } from '../../ui/Loaded';
+import { TitledSection } from '../admin/TitledSection';
 import { PaperProblem } from './PaperProblem';
 import { mark, nameOf, type PaperStatus, type PaperVoter, searchQuery, unmark, useRefresh } from './service';
 
@@ -22,10 +23,7 @@ export function Search({ id, status }: { id: string; status: PaperStatus }) {
   }, [typed]);
   const page = useQuery(searchQuery(id, search, status));
   return (
-    <section className="stack" aria-labelledby="search">
-      <h2 id="search" className="h3">
-        {t('title')}
-      </h2>
+    <TitledSection id="search" title={t('title')}>
       <Field label={t('label')} type="search" autoComplete="off" value={typed} onChange={(event) => setTyped(event.target.value)} />
       <Loaded query={page}>
         {({ found, voters }) => (
@@ -42,7 +40,7 @@ export function Search({ id, status }: { id: string; status: PaperStatus }) {
           </>
         )}
       </Loaded>
-    </section>
+    </TitledSection>
   );
 }
 

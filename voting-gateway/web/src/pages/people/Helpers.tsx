@@ -8,6 +8,7 @@ import { Field } from '../../ui/Field';
 import { Loaded } from '../../ui/Loaded';
 import { AdminProblem } from '../admin/AdminProblem';
 import { SelectField } from '../admin/fields';
+import { TitledSection } from '../admin/TitledSection';
 import { HELPER_LISTS, type HelperList, helpersQuery, placeHelper, type Team } from './service';
 
 interface HelpersProps {
@@ -21,14 +22,11 @@ export default function Helpers({ id, title, duties }: HelpersProps) {
   const t = useTranslations('people.helpers');
   const query = useQuery(helpersQuery(id));
   return (
-    <section className="card stack" aria-labelledby="helpers">
-      <h2 id="helpers" className="h3">
-        {title ?? t('title')}
-      </h2>
+    <TitledSection id="helpers" title={title ?? t('title')} className="card stack">
       <Loaded query={query} blocks={1}>
         {(team) => <Members id={id} team={team} duties={duties} />}
       </Loaded>
-    </section>
+    </TitledSection>
   );
 }
 

@@ -14,6 +14,7 @@ import { Loaded } from '../../ui/Loaded';
 import { Page } from '../../ui/Page';
 import { toast } from '../../ui/toasts';
 import { AdminProblem } from '../admin/AdminProblem';
+import { ConfirmButtons } from '../admin/ConfirmButtons';
 import { PersonDialog } from './PersonDialog';
 import { PEOPLE_PAGE, peopleQuery, removePerson, resetFactors, type Person, type SetupLink } from './service';
 
@@ -118,12 +119,12 @@ function RemoveDialog({ person, onlyFactors, onDone, onLeave }: { person: Person
       title={`${t(`${prefix}removeOf`, { name })}?`}
       onDismiss={onLeave}
       actions={
-        <>
-          <Button variant="primary" busy={removing.isPending} onClick={() => removing.mutate()}>
-            {t(removing.isPending ? 'working' : `${prefix}remove`)}
-          </Button>
-          <Button onClick={onLeave}>{common('cancel')}</Button>
-        </>
+        <ConfirmButtons
+          confirm={t(removing.isPending ? 'working' : `${prefix}remove`)}
+          back={common('cancel')}
+          mutation={removing}
+          onBack={onLeave}
+        />
       }
     >
       <p>{t(`${prefix}removeBody`, { email: realAddress(email) ?? name })}</p>

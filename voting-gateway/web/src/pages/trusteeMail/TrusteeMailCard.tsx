@@ -15,6 +15,7 @@ import { toast } from '../../ui/toasts';
 import { AdminProblem } from '../admin/AdminProblem';
 import { Translated } from '../admin/Differences';
 import { SelectField } from '../admin/fields';
+import { TitledSection } from '../admin/TitledSection';
 import { languageQuery } from '../mail/service';
 import { type MailedTrustee, setTrusteeMail, type TrusteeContact, trusteeMailQuery } from './service';
 
@@ -23,10 +24,7 @@ export default function TrusteeMailCard({ id }: { id: string }) {
   const query = useQuery(trusteeMailQuery(id));
   const languages = useQuery(languageQuery(id));
   return (
-    <section className="card stack" aria-labelledby="trustee-mail">
-      <h2 id="trustee-mail" className="h3">
-        {t('title')}
-      </h2>
+    <TitledSection id="trustee-mail" title={t('title')} className="card stack">
       <Loaded query={query} blocks={1}>
         {({ can_send: canSend, trustees }) =>
           canSend ? (
@@ -38,7 +36,7 @@ export default function TrusteeMailCard({ id }: { id: string }) {
           )
         }
       </Loaded>
-    </section>
+    </TitledSection>
   );
 }
 

@@ -17,6 +17,7 @@ import { PartnerNote } from '../../partner';
 import { AdminProblem } from '../AdminProblem';
 import { FillVacancy } from '../FillVacancy';
 import { RunOffs } from '../RunOffs';
+import { TitledSection } from '../TitledSection';
 import { ElectionFrame } from './ElectionFrame';
 
 const Summary = lazy(() => withTexts<{ election: Election }>('result', () => import('./ResultSummary')));
@@ -57,10 +58,7 @@ function PublicPages({ election: { id, phase } }: { election: Election }): React
     onSuccess: (bundle) => saveFile(bundle, `election-${id}.bundle`),
   });
   return (
-    <section className="card stack" aria-labelledby="public">
-      <h2 id="public" className="h3">
-        {t('pages')}
-      </h2>
+    <TitledSection id="public" title={t('pages')} className="card stack">
       <ul className="stack-tight">
         <li>
           <Link href={`/app/elections/${id}`}>{t('page')}</Link>
@@ -83,6 +81,6 @@ function PublicPages({ election: { id, phase } }: { election: Election }): React
       <p className="small muted">{t('bundleHint')}</p>
       <ViewingLink id={id} page={`/app/elections/${id}`} />
       {loading.error && <AdminProblem error={loading.error} />}
-    </section>
+    </TitledSection>
   );
 }

@@ -14,6 +14,7 @@ import { LinksDue } from '../late/LinksDue';
 import { ProxyList } from '../meetings/holders/ProxyList';
 import { Roll } from '../Roll';
 import { RollFreeze } from '../RollFreeze';
+import { TitledSection } from '../TitledSection';
 import { useTurnout } from '../useTasks';
 import { WhoVoted } from '../WhoVoted';
 import { ElectionFrame } from './ElectionFrame';
@@ -49,10 +50,7 @@ function Voters({ election }: { election: Election }): ReactNode {
       {takesLate && <LinksDue id={id} />}
       <StrikeRequests election={election} />
       {election.proxies && !isDraft(phase) && <ProxyList id={id} isChangeable={!isOver(phase)} />}
-      <section className="stack" aria-labelledby="roll">
-        <h2 id="roll" className="h3">
-          {t('admin.voters.rollTitle')}
-        </h2>
+      <TitledSection id="roll" title={t('admin.voters.rollTitle')}>
         {isChangeable && (
           <div>
             <ButtonLink to={`/app/admin/${id}/edit?step=voters`}>{t('desk.voters.add')}</ButtonLink>
@@ -67,7 +65,7 @@ function Voters({ election }: { election: Election }): ReactNode {
           isChangeable={isChangeable}
           mayStrike={mayStrike(election)}
         />
-      </section>
+      </TitledSection>
     </div>
   );
 }

@@ -2,7 +2,7 @@
 import type { ReactElement } from 'react';
 import { useTranslations } from 'use-intl';
 import { Table } from '../../../ui/Table';
-import { SelectField } from '../fields';
+import { Checkbox, SelectField } from '../fields';
 import { FIELDS } from '../voterList';
 import { type Choosing, withField } from './choices';
 
@@ -35,17 +35,13 @@ export function Sheets({ reading: { sheets }, choices, onChoices }: Choosing): R
     <fieldset className="choice">
       <legend className="choice-legend">{t('sheets')}</legend>
       {sheets.map(({ name, rows, is_hidden }) => (
-        <label key={name} className="check">
-          <input
-            type="checkbox"
-            checked={read.includes(name)}
-            disabled={read.length === 1 && read[0] === name}
-            onChange={({ target }) =>
-              onChoices({ ...choices, sheets: target.checked ? [...read, name] : read.filter((other) => other !== name) })
-            }
-          />
-          {t(is_hidden ? 'hiddenSheet' : 'sheet', { name, count: rows })}
-        </label>
+        <Checkbox
+          key={name}
+          label={t(is_hidden ? 'hiddenSheet' : 'sheet', { name, count: rows })}
+          checked={read.includes(name)}
+          disabled={read.length === 1 && read[0] === name}
+          onChange={(isOn) => onChoices({ ...choices, sheets: isOn ? [...read, name] : read.filter((other) => other !== name) })}
+        />
       ))}
     </fieldset>
   );

@@ -1,6 +1,6 @@
 import { type ReactElement, useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { SelectField } from '../fields';
+import { Checkbox, SelectField } from '../fields';
 import { type Choosing, isKept, withFilter, withStatuses } from './choices';
 import { isStatusColumn } from './questions';
 
@@ -34,10 +34,7 @@ export function RowFilter({ reading, choices, onChoices }: Choosing): ReactEleme
         <fieldset className="choice">
           <legend className="choice-legend">{t('legend', { name })}</legend>
           {values.map(({ value, label }) => (
-            <label key={value} className="check">
-              <input type="checkbox" checked={isKept(choices, name, value)} onChange={() => toggle(value)} />
-              {label}
-            </label>
+            <Checkbox key={value} label={label} checked={isKept(choices, name, value)} onChange={() => toggle(value)} />
           ))}
         </fieldset>
       )}

@@ -7,6 +7,7 @@ import type { MeetingMember } from '../../meeting/api';
 import { ProxyWarnings } from '../../meeting/ProxyWarnings';
 import { PaperProblem } from '../../paper/PaperProblem';
 import { ScanForm } from '../../paper/ScanForm';
+import { TitledSection } from '../TitledSection';
 import { useFacts } from './door/useFacts';
 import { nameOf } from './names';
 import { type Direction, passDoor } from './service';
@@ -51,10 +52,7 @@ export function DoorScanner({ id }: { id: string }) {
     </div>
   );
   return (
-    <section className="stack" aria-labelledby="by-code">
-      <h2 id="by-code" className="h3">
-        {t('byCode')}
-      </h2>
+    <TitledSection id="by-code" title={t('byCode')}>
       <ScanForm
         label={t('code')}
         hint={t('codeHint')}
@@ -68,7 +66,7 @@ export function DoorScanner({ id }: { id: string }) {
           <ScanOutcome key={number} outcome={outcome} />
         ))}
       </div>
-    </section>
+    </TitledSection>
   );
 }
 

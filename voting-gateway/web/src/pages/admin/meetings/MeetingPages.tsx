@@ -10,6 +10,7 @@ import { saveFile } from '../../../ui/saveFile';
 import { hasMinutes, type Meeting } from '../../meeting/api';
 import { ViewingLink } from '../../membersOnly';
 import { AdminProblem } from '../AdminProblem';
+import { TitledSection } from '../TitledSection';
 import { getAttendanceSheet } from './service';
 
 /** Leads to the other pages of an announced meeting, and to its records. Without tabs, it leads to the door too. */
@@ -23,10 +24,7 @@ export function MeetingPages({ meeting, hasTabs = true }: { meeting: Meeting; ha
   // These open in a tab of their own, so that the chair keeps this page.
   const tabs = [...(isOver(phase) ? [] : (['screen', 'tablet'] as const)), ...(hasBegun ? (['minutes'] as const) : [])];
   return (
-    <section className="stack-tight" aria-labelledby="pages">
-      <h2 id="pages" className="h3">
-        {t('title')}
-      </h2>
+    <TitledSection id="pages" title={t('title')} className="stack-tight">
       <ul className="aside-links stack-tight">
         {!hasTabs && (
           <li>
@@ -51,7 +49,7 @@ export function MeetingPages({ meeting, hasTabs = true }: { meeting: Meeting; ha
         {hasMinutes(meeting) && <Download label={t('bundle')} name={`meeting-${id}.bundle`} load={() => getBundle(id)} />}
       </ul>
       <ViewingLink id={id} page={`/app/meetings/${id}/${isOver(phase) ? 'minutes' : 'screen'}`} />
-    </section>
+    </TitledSection>
   );
 }
 

@@ -16,6 +16,7 @@ import { LateVoters } from '../LateVoters';
 import { LeaveGuard } from '../LeaveGuard';
 import { Roll } from '../Roll';
 import { AddList } from '../steps/VotersStep';
+import { TitledSection } from '../TitledSection';
 import { TrusteeLinks } from '../TrusteeLinks';
 import { useRollFacts } from '../useRollFacts';
 import { hasContent, NO_LIST } from '../voterList';
@@ -34,10 +35,7 @@ export function Members({ meeting: { id, phase, roll }, isFolded = true }: { mee
   const t = useTranslations('chair.members');
   const isChangeable = isDraft(phase);
   return (
-    <section className="stack" aria-labelledby="roll">
-      <h2 id="roll" className="h3">
-        {t('title')}
-      </h2>
+    <TitledSection id="roll" title={t('title')}>
       {isChangeable && <AddMembers id={id} isEmpty={roll.voters === 0} />}
       {roll.voters > 0 && (
         <Fold title={t('list', { count: roll.voters })} isUsed={!isFolded}>
@@ -45,7 +43,7 @@ export function Members({ meeting: { id, phase, roll }, isFolded = true }: { mee
           <Roll id={id} isChangeable={isChangeable} />
         </Fold>
       )}
-    </section>
+    </TitledSection>
   );
 }
 
@@ -98,10 +96,7 @@ export function NextStep({ meeting, election }: PreparationProps) {
   const sealing = hasTrustees(election) ? election.sealing : undefined;
   const needsKey = sealing !== undefined && isDraft(phase) && sealing.ceremony !== 'done';
   return (
-    <section className="card stack" aria-labelledby="next">
-      <h2 id="next" className="h3">
-        {t(needsKey ? 'keyTitle' : 'title')}
-      </h2>
+    <TitledSection id="next" title={t(needsKey ? 'keyTitle' : 'title')} className="card stack">
       {!needsKey && (
         <>
           <p>{t(phase === 'scheduled' ? 'announced' : roll.voters === 0 ? 'needsMembers' : 'draft')}</p>
@@ -118,6 +113,6 @@ export function NextStep({ meeting, election }: PreparationProps) {
       {needsKey && stepOf(sealing) !== null && <CeremonyActions election={election} sealing={sealing} onChanged={refresh} />}
       {needsKey && stepOf(sealing) !== null && <SealingCard election={election} />}
       {needsKey && <TrusteeMail election={election} />}
-    </section>
+    </TitledSection>
   );
 }

@@ -8,6 +8,7 @@ import { adjournmentOf } from '../../meeting/business';
 import { isOutstanding } from '../../meeting/scene';
 import { tieQuery } from '../decisions/service';
 import { Fold } from '../fields';
+import { TitledSection } from '../TitledSection';
 import { heldOf, isFinished, isVoting } from './agenda';
 import { HeldVote } from './HeldVote';
 import { closeMeeting } from './service';
@@ -26,10 +27,7 @@ export function EarlierVotes({ meeting, except }: MeetingProps & { except?: Meet
     (!isFinished(vote) && !vote.verdicts) || castingsOn(meeting, vote).awaited.length > 0;
   if (votes.length === 0) return null;
   return (
-    <section className="stack-tight" aria-labelledby="earlier">
-      <h2 id="earlier" className="h3">
-        {t(meeting.phase === 'open' ? 'earlier' : 'votes')}
-      </h2>
+    <TitledSection id="earlier" title={t(meeting.phase === 'open' ? 'earlier' : 'votes')} className="stack-tight">
       {votes.map((vote) => (
         <Fold key={vote.id} title={vote.title} isUsed={needsChair(vote)}>
           <div className="stack">
@@ -37,7 +35,7 @@ export function EarlierVotes({ meeting, except }: MeetingProps & { except?: Meet
           </div>
         </Fold>
       ))}
-    </section>
+    </TitledSection>
   );
 }
 

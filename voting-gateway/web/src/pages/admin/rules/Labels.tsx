@@ -4,6 +4,7 @@ import { useTranslations } from 'use-intl';
 import { Button } from '../../../ui/Button';
 import { Field } from '../../../ui/Field';
 import { moved } from '../draft';
+import { Checkbox } from '../fields';
 import { newKey } from '../keys';
 import { MoveButtons } from '../MoveButtons';
 import type { Labels as LabelValues, OptionDraft, PersonDraft } from '../model';
@@ -66,15 +67,13 @@ function Values({ name, labels, expected = [], reserved, values = {}, onChange }
     const isTicked = choices.length > 0 && (given === '' || choices.some((value) => value.toLowerCase() === given));
     if (isTicked) {
       return choices.map((value) => (
-        <label key={`${label}=${value}`} className="check">
-          <input
-            type="checkbox"
-            aria-label={seats('stands', { name, value })}
-            checked={value.toLowerCase() === given}
-            onChange={({ target }) => onChange({ ...values, [label]: target.checked ? value : '' })}
-          />
-          {value}
-        </label>
+        <Checkbox
+          key={`${label}=${value}`}
+          label={value}
+          aria-label={seats('stands', { name, value })}
+          checked={value.toLowerCase() === given}
+          onChange={(isOn) => onChange({ ...values, [label]: isOn ? value : '' })}
+        />
       ));
     }
     return (

@@ -17,6 +17,7 @@ import { WeakThreshold } from '../../sealed/WeakThreshold';
 import { AddressWarnings, useAddressFindings } from '../AddressWarnings';
 import { AudienceWarnings } from '../AudienceWarnings';
 import { BallotWords } from '../BallotWords';
+import { ConfirmButtons } from '../ConfirmButtons';
 import { CountingWarning } from '../CountingWarning';
 import { publishIssues, type Step } from '../checklist';
 import { ballotOf, hasRules } from '../draft';
@@ -214,12 +215,12 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
         title={t(hasCeremony ? 'beginTitle' : 'dialogTitle')}
         onDismiss={() => setAsking(false)}
         actions={
-          <>
-            <Button variant="primary" busy={publishing.isPending} onClick={() => publishing.mutate()}>
-              {t(publishing.isPending ? 'publishing' : hasCeremony ? 'begin' : 'publish')}
-            </Button>
-            <Button onClick={() => setAsking(false)}>{t('goBack')}</Button>
-          </>
+          <ConfirmButtons
+            confirm={t(publishing.isPending ? 'publishing' : hasCeremony ? 'begin' : 'publish')}
+            back={t('goBack')}
+            mutation={publishing}
+            onBack={() => setAsking(false)}
+          />
         }
       >
         {!hasCeremony && <CancelsEarlier state={state} />}

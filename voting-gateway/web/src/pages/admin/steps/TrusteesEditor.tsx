@@ -8,7 +8,7 @@ import { announce } from '../../../ui/announcer';
 import { Button } from '../../../ui/Button';
 import { Field } from '../../../ui/Field';
 import { Icon } from '../../../ui/Icon';
-import { NumberField } from '../fields';
+import { Checkbox, NumberField } from '../fields';
 import { useErrorOf } from '../IssueList';
 import type { TrusteeDraft } from '../model';
 import { TrusteeLinks } from '../TrusteeLinks';
@@ -66,14 +66,11 @@ export function TrusteesEditor({ state }: { state: DraftState }) {
           ) : (
             <>
               <Names trustees={people} onChange={(trustees) => onChange({ trustees: [...trustees, ...server] })} />
-              <label className="check">
-                <input
-                  type="checkbox"
-                  checked={server.length > 0}
-                  onChange={({ target }) => onChange({ trustees: target.checked ? [...people, newTrustee(SERVER_TRUSTEE)] : people })}
-                />
-                {t('server')}
-              </label>
+              <Checkbox
+                label={t('server')}
+                checked={server.length > 0}
+                onChange={(isOn) => onChange({ trustees: isOn ? [...people, newTrustee(SERVER_TRUSTEE)] : people })}
+              />
               {server.length > 0 && <p className="muted">{t('serverHint')}</p>}
             </>
           )}

@@ -15,6 +15,7 @@ import { Roll } from '../Roll';
 import { RollChanges } from '../RollChanges';
 import { SecrecyLimits } from '../SecrecyLimits';
 import { addVoters, importProgress, previewVoters } from '../service';
+import { TitledSection } from '../TitledSection';
 import type { DraftState } from '../useDraft';
 import { useRollFacts } from '../useRollFacts';
 import { hasContent, type VoterList } from '../voterList';
@@ -50,13 +51,10 @@ export function VotersStep({ id, state, list, onList, onGo }: VotersStepProps) {
       <Audiences id={id} state={state} roll={roll} />
       <SecrecyLimits issues={rollIssues(draft, roll)} change={change} />
       <WeightsWarning id={id} />
-      <section className="stack roll-window" aria-labelledby="roll">
-        <h2 id="roll" className="h3">
-          {t('voters.rollTitle')}
-        </h2>
+      <TitledSection id="roll" title={t('voters.rollTitle')} className="stack roll-window">
         <p className="muted small">{t('voters.rollHint')}</p>
         <Roll id={id} isChangeable />
-      </section>
+      </TitledSection>
     </div>
   );
 }

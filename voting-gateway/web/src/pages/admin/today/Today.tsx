@@ -15,6 +15,7 @@ import { IS_PRACTICE } from '../../practice/place';
 import { Reminder } from '../../start/Reminder';
 import { ClockNotice } from '../ClockNotice';
 import { CopyNotice } from '../CopyNotice';
+import { TitledSection } from '../TitledSection';
 import { TroubleNotices } from '../TroubleNotices';
 import { isListed, type ListedItem, pathOf } from './places';
 import { type TodayItem, todayQuery } from './service';
@@ -65,16 +66,13 @@ function Items({ name, items }: { name: 'needs' | 'underWay'; items: TodayItem[]
   const listed = items.filter(isListed);
   if (listed.length === 0) return null;
   return (
-    <section className="stack-tight" aria-labelledby={name}>
-      <h2 id={name} className="h3">
-        {t(name)}
-      </h2>
+    <TitledSection id={name} title={t(name)} className="stack-tight">
       <ul className="rows">
         {listed.map((item) => (
           <Line key={`${item.kind} ${item.election_id}`} item={item} isNeed={name === 'needs'} />
         ))}
       </ul>
-    </section>
+    </TitledSection>
   );
 }
 

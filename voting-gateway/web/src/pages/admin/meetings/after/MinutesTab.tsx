@@ -14,6 +14,7 @@ import { Downloads } from '../../../meeting/minutes/Downloads';
 import { AdminProblem } from '../../AdminProblem';
 import { FillVacancy } from '../../FillVacancy';
 import { type LoadedMeeting, MeetingFrame } from '../../frame/MeetingFrame';
+import { TitledSection } from '../../TitledSection';
 import { MailingStatus } from '../MailingStatus';
 import { MeetingPages } from '../MeetingPages';
 
@@ -28,17 +29,14 @@ export function MinutesTab(loaded: LoadedMeeting): ReactNode {
       <div className="two-columns">
         <div className="stack-wide">
           {isReady ? (
-            <section className="card stack" aria-labelledby="after">
-              <h2 id="after" className="h3">
-                {t('desk.tabs.minutes')}
-              </h2>
+            <TitledSection id="after" title={t('desk.tabs.minutes')} className="card stack">
               {!isErased && (
                 <p>
                   <Link href={`/app/admin/meetings/${id}/secretary`}>{t('chair.secretary.add')}</Link>
                 </p>
               )}
               <Downloads meeting={meeting} isOrganiser />
-            </section>
+            </TitledSection>
           ) : (
             <p className="empty">{t(phase === 'cancelled' ? 'desk.meetings.noMinutes' : 'desk.meetings.minutesLater')}</p>
           )}
@@ -67,10 +65,7 @@ function ResultsMail({ id }: { id: string }): ReactNode {
   });
   const mailing = query.data?.mailings.find(({ kind }) => kind === 'result');
   return (
-    <section className="stack-tight" aria-labelledby="results">
-      <h2 id="results" className="h3">
-        {t('title')}
-      </h2>
+    <TitledSection id="results" title={t('title')} className="stack-tight">
       <div role="status">{mailing && <MailingStatus id={id} mailing={mailing} title={t('mailing')} />}</div>
       {!mailing && (
         <Loaded query={query} blocks={1}>
@@ -90,6 +85,6 @@ function ResultsMail({ id }: { id: string }): ReactNode {
           )}
         </Loaded>
       )}
-    </section>
+    </TitledSection>
   );
 }

@@ -15,6 +15,7 @@ import { useMeeting } from '../../../meeting/useMeeting';
 import { AdminProblem } from '../../AdminProblem';
 import { CheckField, Fold } from '../../fields';
 import { LeaveGuard } from '../../LeaveGuard';
+import { TitledSection } from '../../TitledSection';
 import { itemsQuery } from '../agendaService';
 import { SheetField } from './SheetField';
 import { getMinutesText, type MinutesText } from './service';
@@ -102,10 +103,7 @@ function Items({ meeting, state }: { meeting: Meeting; state: SheetState }) {
   const gone = noted.filter((id) => !agenda.flatMap(idsOf).includes(id));
   if (agenda.length + gone.length === 0) return null;
   return (
-    <section className="stack-tight" aria-labelledby="items">
-      <h2 id="items" className="h3">
-        {t('items')}
-      </h2>
+    <TitledSection id="items" title={t('items')} className="stack-tight">
       <Loaded query={notice} blocks={1}>
         {(announced) =>
           agenda
@@ -131,7 +129,7 @@ function Items({ meeting, state }: { meeting: Meeting; state: SheetState }) {
           </Note>
         </div>
       ))}
-    </section>
+    </TitledSection>
   );
 }
 

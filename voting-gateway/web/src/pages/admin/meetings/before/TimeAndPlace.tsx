@@ -11,6 +11,7 @@ import type { Meeting } from '../../../meeting/api';
 import { ActionDialog } from '../../ActionDialog';
 import { AdminProblem } from '../../AdminProblem';
 import { CheckField } from '../../fields';
+import { TitledSection } from '../../TitledSection';
 import { changeNotice, type NoticeChange } from '../agendaService';
 import { MailingStatus } from '../MailingStatus';
 import { useRefresh } from '../service';
@@ -31,10 +32,7 @@ export function TimeAndPlace({ meeting }: { meeting: Meeting }) {
   const isAnnounced = phase === 'scheduled';
   if (!isAnnounced && !place) return null;
   return (
-    <section className="stack" aria-labelledby="venue">
-      <h2 id="venue" className="h3">
-        {t('title')}
-      </h2>
+    <TitledSection id="venue" title={t('title')}>
       <div className="spread">
         <div>
           <p>{start ? <TimeText iso={start} /> : t('noTime')}</p>
@@ -48,7 +46,7 @@ export function TimeAndPlace({ meeting }: { meeting: Meeting }) {
         </div>
       )}
       {isAsking && <ChangeDialog meeting={meeting} onChange={setChange} onLeave={() => setIsAsking(false)} />}
-    </section>
+    </TitledSection>
   );
 }
 

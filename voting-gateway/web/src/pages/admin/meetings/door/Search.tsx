@@ -8,6 +8,7 @@ import { Loaded } from '../../../../ui/Loaded';
 import { Notice } from '../../../../ui/Notice';
 import type { Meeting, MeetingMember } from '../../../meeting/api';
 import { LateRequests } from '../../LateVoters';
+import { TitledSection } from '../../TitledSection';
 import { namesakesAmong } from '../names';
 import { membersQuery } from '../service';
 import { Answered } from './Answered';
@@ -42,10 +43,7 @@ export function Search({ meeting, isInSession }: { meeting: Meeting; isInSession
     setTyped('');
   };
   return (
-    <section className="stack" aria-labelledby="by-name">
-      <h2 id="by-name" className="h3">
-        {t(isInSession ? 'byName' : 'find')}
-      </h2>
+    <TitledSection id="by-name" title={t(isInSession ? 'byName' : 'find')}>
       {isOnlyDoor ? <p className="muted">{t('fetchOrganiser')}</p> : <LateRequests id={id} />}
       {asked.map((number) => (
         <Answered
@@ -71,7 +69,7 @@ export function Search({ meeting, isInSession }: { meeting: Meeting; isInSession
         </div>
       )}
       {isAsking && <MissingMember meeting={meeting} search={search} onAsked={onAsked} onLeave={() => setIsAsking(false)} />}
-    </section>
+    </TitledSection>
   );
 }
 

@@ -8,6 +8,7 @@ import { toast } from '../../../../ui/toasts';
 import { ProxyWarnings } from '../../../meeting/ProxyWarnings';
 import { AdminProblem } from '../../AdminProblem';
 import { Fold } from '../../fields';
+import { TitledSection } from '../../TitledSection';
 import { fullNameOf, type Person } from '../names';
 import { proxiesQuery, setProxy } from '../service';
 import { Picker } from './Picker';
@@ -48,10 +49,7 @@ export function ProxyList({ id, isChangeable, withOutsiders = false, children }:
   const revoking = useSetProxy(id);
   const granted = query.data?.members.flatMap((member) => (member.holder ? [{ member, holder: member.holder }] : [])) ?? [];
   return (
-    <section className="stack" aria-labelledby="proxy-list">
-      <h2 id="proxy-list" className="h3">
-        {t('title')}
-      </h2>
+    <TitledSection id="proxy-list" title={t('title')}>
       {isChangeable && (
         <Fold title={t('record')} isUsed={false}>
           <WrittenProxy id={id} withOutsiders={withOutsiders} />
@@ -85,7 +83,7 @@ export function ProxyList({ id, isChangeable, withOutsiders = false, children }:
         }
       </Loaded>
       {children}
-    </section>
+    </TitledSection>
   );
 }
 

@@ -6,6 +6,7 @@ import { Field } from '../../../../ui/Field';
 import type { Meeting } from '../../../meeting/api';
 import { type Decision, decisionsUnder, stands } from '../../../meeting/business';
 import { Declared } from '../../../meeting/Declared';
+import { TitledSection } from '../../TitledSection';
 import { Confirm } from './Confirm';
 import { retractDecision } from './service';
 
@@ -61,16 +62,13 @@ export function Decisions({ meeting: { agenda = [] } }: { meeting: Meeting }) {
   );
   if (decided.length === 0) return null;
   return (
-    <section className="stack" aria-labelledby="decisions">
-      <h2 id="decisions" className="h3">
-        {t('list')}
-      </h2>
+    <TitledSection id="decisions" title={t('list')}>
       {decided.map(({ decision, isOwn }) => (
         <div key={decision.number}>
           <h3 className="check-step">{isOwn ? decision.title : t('amendmentTo', { title: decision.title })}</h3>
           <Declared decision={decision} />
         </div>
       ))}
-    </section>
+    </TitledSection>
   );
 }
