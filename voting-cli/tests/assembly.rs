@@ -57,8 +57,7 @@ fn a_server_and_a_bundle_say_alike_what_decided() {
     for case in &CASES {
         hold(case, &admin, &voters);
         let result = admin.run(&["elections", "results", case.title]).exits(0).stdout;
-        let bundle = admin.path(case.title).display().to_string();
-        admin.run(&["export", case.title, "-o", &bundle]).exits(0);
+        let bundle = admin.export(case.title);
         let verified = admin.run(&["verify", &bundle]).exits(0).stdout;
         for told in [&result, &verified] {
             assert!(told.contains(&format!("\n{}", case.said)), "{}:\n{told}", case.title);

@@ -10,8 +10,9 @@ use voting_core::Canonical as _;
 
 use crate::support::deployment::{person, voting};
 use crate::support::network::Network;
+use crate::support::server::lose_store;
 use crate::support::session::Session;
-use crate::support::{Ended, Person, text};
+use crate::support::{Ended, Person, assert_owner_only, numbered_roll, text};
 
 /// Matches the Redis keys, in every namespace, of data that exists only in the store.
 const ACCOUNT_KEYS: &str = "*:account:*";
@@ -41,8 +42,7 @@ fn revisions_in(file: &Path) -> u64 {
 /// A draft with a roll of its own.
 fn draft(admin: &Person, voters: usize) -> String {
     let id = admin.draft("Draft", &["--open"]);
-    let csv: String = (0..voters).map(|n| format!("voter-{n}@example.com\n")).collect();
-    admin.with_stdin(&format!("email\n{csv}"), &["voters", "import", "-", "--election", &id]).exits(0);
+    admin.with_stdin(&numbered_roll(voters), &["voters", "import", "-", "--election", &id]).exits(0);
     id
 }
 
@@ -82,11 +82,7 @@ fn a_store_that_lost_all_accounts_is_restored_while_the_network_runs() {
     assert_eq!((&made["accounts"], &made["rolls"], &made["voters"]), (&4.into(), &6.into(), &135.into()), "{made}");
     assert_eq!(made["genesis"], network.genesis().digest().to_string());
     assert!(made["height"].as_u64().unwrap() > 0, "{made}");
-    #[cfg(unix)]
-    {
-        use std::os::unix::fs::PermissionsExt as _;
-        assert_eq!(std::fs::metadata(&file).unwrap().permissions().mode() & 0o777, 0o600);
-    }
+    assert_owner_only(&file);
     admin.run(&create).exits(2); // it is not overwritten
     assert_eq!(admin.json(&["backup", "verify", text(&file)]), made);
 
@@ -199,9 +195,7 @@ fn the_store_of_a_network_in_one_process_is_restored_when_it_does_not_run() {
     let stopped = network.stopped();
     let made = alice.run(&create).exits(0).json();
     assert_eq!((&made["accounts"], &made["voters"]), (&4.into(), &15.into()), "{made}");
-    for name in ["store.redb", "store.redb.identity"] {
-        std::fs::remove_file(data.join(name)).unwrap();
-    }
+    lose_store(&data);
     alice.run(&[&create[..], &["--force"]].concat()).exits(2); // nothing to back up, and the file stays
     let restore = ["backup", "restore", text(&file), "--data", text(&data), "--output", "json"];
     assert_eq!(numbers(&alice.run(&restore).exits(0)), [21 + revisions_in(&file), 0, 0, 0]);

@@ -7,7 +7,7 @@ use voting_cluster::testing::{Deployment, Part};
 use voting_core::epoch::change::ApprovedChange;
 
 use crate::support::Person;
-use crate::support::deployment::{person, voting};
+use crate::support::deployment::{evening, person, voting};
 use crate::support::history::finished;
 
 fn key_file(network: &Deployment, name: &str) -> String {
@@ -25,12 +25,6 @@ fn approved(admin: &Person, network: &Deployment, file: &str, words: &[&str], by
     }
     assert_eq!(shown["approved"].as_array().unwrap().len(), by.len());
     shown
-}
-
-fn evening(person: &Person) -> String {
-    let elections = person.json(&["elections", "list"]);
-    let named = |item: &&Value| item["title"].as_str().is_some_and(|title| title.starts_with("Evening"));
-    elections.as_array().unwrap().iter().find(named).unwrap()["id"].as_str().unwrap().to_owned()
 }
 
 fn vote(person: &Person, election: &str, choice: &str) {
@@ -117,8 +111,7 @@ fn operators_add_an_authority_and_remove_another_while_people_vote() {
 
     // Everything is verified offline, across both changes.
     admin.run(&["elections", "close", &election]).exits(0);
-    let bundle = carol.path("evening.bundle").display().to_string();
-    carol.run(&["export", &election, "-o", &bundle]).exits(0);
+    let bundle = carol.export(&election);
     let verified = carol.json(&["verify", &bundle]);
     assert_eq!((&verified["summary"]["epoch"], &verified["summary"]["counts"]["voted"]), (&2.into(), &3.into()));
     assert_eq!(verified["summary"]["authorities"].as_array().unwrap().len(), 5);

@@ -4,7 +4,7 @@ use serde_json::Value;
 use voting_core::Canonical as _;
 
 use crate::support;
-use crate::support::{Ended, Person, Stub, bundle, nobody};
+use crate::support::{Ended, Person, Stub, assert_owner_only, bundle, nobody};
 
 const COMMANDS: &[&[&str]] = &[
     &["backup", "drill"],
@@ -141,14 +141,12 @@ fn signing_in_takes_the_password_from_stdin_or_a_file_and_keeps_a_private_sessio
     person.run(&["whoami"]).exits(3);
     let wrong = person.with_stdin("wrong\n", &["login", "--email", "alice@example.com"]).exits(3);
     assert!(wrong.stderr.contains("invalid_credentials"), "{wrong:?}");
-    std::fs::write(person.path("password"), "alicepass\n").unwrap();
-    let file = person.path("password").display().to_string();
+    let file = person.write("password", "alicepass\n");
     let login = person.run(&["login", "--email", "alice@example.com", "--password-file", &file, "--output", "json"]).exits(0);
     assert_eq!(login.json(), support::user());
     assert_eq!(person.json(&["whoami"])["email"], "alice@example.com");
     let session = &person.files("session.json")[0];
-    #[cfg(unix)]
-    assert_eq!(std::os::unix::fs::MetadataExt::mode(&session.metadata().unwrap()) & 0o777, 0o600);
+    assert_owner_only(session);
     assert!(!std::fs::read_to_string(session).unwrap().contains("alicepass"));
     person.run(&["logout"]).exits(0);
     assert!(person.files("session.json").is_empty());

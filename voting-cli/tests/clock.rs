@@ -1,12 +1,12 @@
 //! Authorities as processes on machines whose clocks are two minutes apart.
 
 use serde_json::Value;
-use voting_cluster::testing::history::{Notes, check};
+use voting_cluster::testing::history::Notes;
 use voting_cluster::testing::http::get;
 use voting_cluster::testing::{Deployment, Part};
-use voting_core::{Canonical as _, PartitionId};
+use voting_core::Canonical as _;
 
-use crate::support::deployment::{person, voting};
+use crate::support::deployment::{judged, person, voting};
 use crate::support::history::{acknowledged, holds};
 
 /// The clock error of each authority's machine, in milliseconds.
@@ -64,17 +64,14 @@ fn an_election_runs_on_machines_whose_clocks_are_minutes_apart() {
             found["ok"] == false && found["detail"] == "authority-1 is 60 s ahead; authority-2 is 60 s behind"
         });
     }
-    let (file, ballots) = (admin.path("ward.blt").display().to_string(), BALLOTS.to_string());
-    admin.run(&["generate", "blt", "--seed", "7", "--ballots", &ballots, "--candidates", "5", "-o", &file]).exits(0);
+    let file = admin.generate(&format!("--seed 7 --ballots {BALLOTS} --candidates 5"));
     let imported = admin.json(&["import", &file, "--concurrency", "8", "--wait", "200"]);
     let mut noted = Notes::new();
     noted.note_all(acknowledged(&admin)).unwrap_or_else(|violation| panic!("{violation}"));
     let genesis = network.genesis().digest().to_string();
     holds((&url, &genesis), &admin, &file, &imported, BALLOTS, &noted);
     // The ledgers are valid and identical, and contain the ballot of every receipt.
-    let records = network.records().unwrap_or_else(|violation| panic!("{violation}\n{}", network.logs()));
-    let summary = check(network.genesis(), PartitionId(0), &records, &noted);
-    let summary = summary.unwrap_or_else(|violation| panic!("{violation}\n{}", network.logs()));
+    let summary = judged(&mut network, &noted);
     println!("{} blocks with {} entries; {} receipts hold", summary.height, summary.entries, summary.acknowledged);
     assert_eq!(summary.acknowledged, BALLOTS);
     // The machines' clocks stayed as they were.

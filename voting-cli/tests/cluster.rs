@@ -15,7 +15,7 @@ use voting_cluster::testing::{Deployment, Part, Process, Spawn};
 use voting_core::ballot::SignedBallot;
 use voting_core::{Canonical as _, PartitionId};
 
-use crate::support::deployment::{person, voting};
+use crate::support::deployment::{events, judged, person, voting};
 use crate::support::history::{Arriving, acknowledged, held_back, holds, proved, wait_until};
 use crate::support::running::Running;
 use crate::support::{PATIENCE, Person};
@@ -60,13 +60,10 @@ fn coordinator_leads(network: &Deployment) -> bool {
 }
 
 fn one_round(network: &mut Deployment, schedule: &Schedule, all: &mut Notes) {
-    let ballots = BALLOTS.to_string();
     let admins = [0, 1].map(|gateway| person(network, gateway, "admin"));
     let files = [0, 1].map(|n: usize| {
-        let file = admins[n].path("ward.blt").display().to_string();
-        let seed = (2 * schedule.seed() + n as u64).to_string();
-        admins[n].run(&["generate", "blt", "--seed", &seed, "--ballots", &ballots, "--candidates", "5", "-o", &file]).exits(0);
-        file
+        let seed = 2 * schedule.seed() + n as u64;
+        admins[n].generate(&format!("--seed {seed} --ballots {BALLOTS} --candidates 5"))
     });
     let mut imports = [0, 1]
         .map(|n| Running::start(&admins[n], &["import", &files[n], "--concurrency", "16", "--wait", "200", "--output", "json"]));
@@ -107,24 +104,6 @@ fn one_round(network: &mut Deployment, schedule: &Schedule, all: &mut Notes) {
     }
     let both: Vec<_> = network.urls().iter().map(|url| get(url, "/elections").unwrap().json()).collect();
     assert_eq!(both[0], both[1]);
-}
-
-/// Fetches all events of an election, switching gateways after each page.
-fn events(urls: &[String], election: &str) -> Vec<Value> {
-    let (mut all, mut after) = (Vec::new(), None::<String>);
-    for url in urls.iter().cycle() {
-        let after_this = after.as_ref().map_or(String::new(), |after| format!("&after={after}"));
-        let answer = get(url, &format!("/elections/{election}/events?limit=97{after_this}")).expect("the gateway answers");
-        let page = answer.json();
-        let events = page["events"].as_array().unwrap_or_else(|| panic!("{answer:?}"));
-        let next = page["next"].as_str().map(str::to_owned);
-        if events.is_empty() && next == after {
-            break;
-        }
-        all.extend(events.iter().cloned());
-        after = next;
-    }
-    all
 }
 
 /// A signed ballot and the request that casts it.
@@ -246,8 +225,7 @@ fn without_redis_votes_in_flight_finish_and_new_ones_are_refused_until_it_is_bac
     }
     people.iter().for_each(|person| drop(person.run(&["vote", &elections[0], "--wait", "30"]).exits(0)));
     people.iter().for_each(|person| drop(person.run(&["receipt", "verify"]).exits(0)));
-    let summary = network.records().and_then(|records| check(network.genesis(), PartitionId(0), &records, &noted));
-    let summary = summary.unwrap_or_else(|violation| panic!("{violation}\n{}", network.logs()));
+    let summary = judged(&mut network, &noted);
     assert_eq!((summary.acknowledged, summary.counts.values().map(|counted| counted.ballots).sum::<u64>()), (6, 6));
 }
 
@@ -277,8 +255,7 @@ fn after_every_fault_the_next_vote_is_recorded() {
         let place = proved(&url, network.genesis(), &ballot.ballot).unwrap();
         noted.note(ballot.ballot.hash(), place).unwrap_or_else(|violation| panic!("{violation}\n{schedule}"));
     }
-    let summary = network.records().and_then(|records| check(network.genesis(), PartitionId(0), &records, &noted));
-    let summary = summary.unwrap_or_else(|violation| panic!("{violation}\n{schedule}\n{}", network.logs()));
+    let summary = judged(&mut network, &noted);
     assert_eq!(summary.acknowledged, OTHER_FAULTS.len());
 }
 

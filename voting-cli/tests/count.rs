@@ -49,15 +49,13 @@ fn a_file_is_counted_in_any_encoding_that_programs_write() {
     let windows: Vec<u8> = csv.chars().map(|letter| u8::try_from(u32::from(letter)).unwrap()).collect();
     let saved = [csv.as_bytes().to_vec(), utf_16(csv), utf_16(csv)[2..].to_vec(), windows];
     for (number, bytes) in saved.into_iter().enumerate() {
-        let path = person.path(&format!("{number}.csv"));
-        std::fs::write(&path, bytes).unwrap();
-        let ended = person.run(&["count", path.to_str().unwrap(), "--method", "instant-runoff", "--output", "json"]).exits(0);
+        let path = person.write(&format!("{number}.csv"), bytes);
+        let ended = person.run(&["count", &path, "--method", "instant-runoff", "--output", "json"]).exits(0);
         assert_eq!(elected(&ended.json()), ["Zoë"], "{number}");
         assert_eq!(ended.stderr.contains("read as windows-1252"), number == 3, "{ended:?}");
     }
-    let path = person.path("board.blt");
-    std::fs::write(&path, utf_16(BOARD)).unwrap();
-    assert_eq!(elected(&report(&person, path.to_str().unwrap(), &["--method", "scottish-stv"])), ["Ada", "Bob"]);
+    let path = person.write("board.blt", utf_16(BOARD));
+    assert_eq!(elected(&report(&person, &path, &["--method", "scottish-stv"])), ["Ada", "Bob"]);
 
     let path = person.path("ballots.csv");
     for (bytes, words) in [

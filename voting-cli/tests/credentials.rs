@@ -1,16 +1,16 @@
 //! Generates voters' keys offline and sends them through a real mail server.
 
 use std::collections::BTreeMap;
-use std::fmt::Write as _;
 use std::fs;
 use std::path::PathBuf;
 
 use serde_json::{Value, json};
 use voting_gateway::testing::smtp::{MailServer, ReceivedMail, Step, Treatment};
 
+use crate::mail::section;
 use crate::support::network::Network;
 use crate::support::running::Running;
-use crate::support::{Ended, Person, nobody};
+use crate::support::{Ended, Person, nobody, numbered_roll};
 
 /// The user who generates the keys, on a machine without a gateway.
 pub(crate) struct Authority {
@@ -25,17 +25,7 @@ impl Authority {
         let person = Person::at(&nobody());
         let [members, keys, config] = ["members.csv", "keys", "mail.toml"].map(|name| person.path(name));
         fs::write(&members, list).unwrap();
-        let settings = server.settings();
-        let path = |path: &Option<PathBuf>| path.as_ref().unwrap().display().to_string();
-        let text = format!(
-            "organisation = \"Club\"\npublic_url = \"{}\"\n[mail]\nserver = \"localhost\"\nport = {}\nsecurity = \"starttls\"\nuser = \"{}\"\n\
-             password_file = \"{}\"\nca_file = \"{}\"\nsender = \"Club <votes@example.org>\"\nper_minute = 60000\nretry_seconds = 1\n",
-            network.url,
-            settings.port.unwrap(),
-            settings.user.as_ref().unwrap(),
-            path(&settings.password_file),
-            path(&settings.ca_file),
-        );
+        let text = format!("organisation = \"Club\"\npublic_url = \"{}\"\n{}retry_seconds = 1\n", network.url, section(server));
         fs::write(&config, text).unwrap();
         let keys = keys.display().to_string();
         person.run(&["voters", "credentials", "--file", members.to_str().unwrap(), "-o", &keys]).exits(0);
@@ -91,9 +81,8 @@ fn everybody_gets_the_link_with_their_key_once_and_votes_with_it() {
     assert!(public.contains("\"17\"") && !public.contains("Ann") && !public.contains('@'), "{public}");
 
     let id = authority.open(&admin);
-    let words = authority.person.path("words.txt");
-    fs::write(&words, "{title}: Ihr Schlüssel\n\nGuten Tag {name}, hier ist er: {link}\n").unwrap();
-    let own = ["--text-file", words.to_str().unwrap()];
+    let words = authority.person.write("words.txt", "{title}: Ihr Schlüssel\n\nGuten Tag {name}, hier ist er: {link}\n");
+    let own = ["--text-file", words.as_str()];
     let looked = authority.send(&id, &[own.as_slice(), &["--dry-run"]].concat()).exits(0).json();
     assert_eq!((&looked["would_send"], &looked["mail"]["subject"]), (&json!(3), &json!("Board: Ihr Schlüssel")), "{looked}");
     assert!(looked["mail"]["text"].as_str().unwrap().ends_with("#…") && server.taken().is_empty(), "{looked}");
@@ -191,8 +180,7 @@ fn no_key_goes_out_unless_the_ledger_shows_that_the_roll_has_no_others() {
     authority.send("Exact", &["--dry-run"]).exits(0).says("the roll is frozen, with exactly the keys");
 
     admin.line("elections close Padded").exits(0);
-    let bundle = admin.path("padded.bundle").display().to_string();
-    admin.run(&["export", "Padded", "-o", &bundle]).exits(0);
+    let bundle = admin.export("Padded");
     admin.run(&["verify", &bundle]).exits(0).says("frozen: no further voter");
     assert_eq!(admin.json(&["verify", &bundle])["roll_frozen"], true);
 }
@@ -219,11 +207,7 @@ fn killed_at_any_moment_only_the_mail_under_way_comes_twice() {
     let network = Network::start();
     let admin = network.person("admin");
     let server = MailServer::start();
-    let mut list = "email\n".to_owned();
-    for number in 0..VOTERS {
-        writeln!(list, "member-{number}@example.org").unwrap();
-    }
-    let authority = Authority::new(&network, &server, &list);
+    let authority = Authority::new(&network, &server, &numbered_roll(VOTERS));
     let id = authority.open(&admin);
     for kill in 1..=KILLS {
         let running = Running::start(&authority.person, &authority.args(&id, &[]));

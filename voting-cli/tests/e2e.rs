@@ -50,8 +50,7 @@ fn an_election_from_its_draft_to_a_verified_bundle() {
     assert_eq!(votes, [("Bob", 3, true), ("Ada", 1, false)]);
     assert!(network.person("bob").run(&["vote", id, "--choice", "Ada"]).exits(3).stderr.contains("closed"));
 
-    let bundle = admin.path("board.bundle").display().to_string();
-    admin.json(&["export", id, "-o", &bundle]);
+    let bundle = admin.export(id);
     let offline = Person::at(&nobody());
     let report = offline.json(&["verify", &bundle, "--genesis", &network.genesis]);
     assert_eq!(report["summary"]["report"]["contests"][0]["options"][0]["name"], "Bob");
@@ -102,8 +101,7 @@ fn a_network_that_was_killed_goes_on_with_every_vote_and_session() {
     let board = listed.as_array().unwrap().iter().find(|election| election["title"] == "Board election").unwrap();
     assert_eq!((&board["voted"], &board["hasVoted"]), (&1.into(), &Value::Bool(true)));
     assert_eq!(bob.json(&["vote", "Board election", "--choice", "2"])["new"], true);
-    let bundle = alice.path("board.bundle").display().to_string();
-    alice.json(&["export", "Board election", "-o", &bundle]);
+    let bundle = alice.export("Board election");
     let report = alice.json(&["verify", &bundle]);
     assert_eq!(report["summary"]["counts"]["ballots"], 2);
     assert_eq!(report["summary"]["ballots"][0]["ballot"], vote["ballot_hash"]);
@@ -135,8 +133,7 @@ fn an_import_survives_the_death_of_the_network_and_its_own() {
     let again = admin.json(&["import", &file]);
     assert_eq!((&again["election"], &again["cast"]), (&result["election"], &0.into()));
 
-    let bundle = admin.path("board.bundle").display().to_string();
-    admin.json(&["export", result["election"].as_str().unwrap(), "-o", &bundle]);
+    let bundle = admin.export(result["election"].as_str().unwrap());
     let report = admin.json(&["verify", &bundle]);
     assert_eq!((&report["summary"]["counts"]["ballots"], &report["summary"]["counts"]["voted"]), (&2000.into(), &2000.into()));
     drop(network);

@@ -33,19 +33,13 @@ impl Office {
         Self { session: Session::of(&admin.url, email, password), admin }
     }
 
-    fn ask(&self, request: &str, body: &str) -> Value {
-        let answer = self.session.request(request, body);
-        assert!(answer.status < 300, "{request}: {answer:?}");
-        answer.json()
-    }
-
     /// Holds a secret election, and returns its id. `invite` runs while it is open.
     fn hold_election(&self, invite: impl FnOnce(&str)) -> String {
         let id = self.admin.draft("Committee", &[]);
         self.admin.with_stdin(ROLL, &["voters", "import", "-", "--election", &id]).exits(0);
         self.admin.with_stdin(MEMBERS, &["members", "import", "-", "--group-by", "Section"]).exits(0);
         self.admin.publish_and_open(&id);
-        self.ask(&format!("POST /elections/{id}/voters/Q-70419/link"), "{}");
+        self.session.fetch(&format!("POST /elections/{id}/voters/Q-70419/link"), "{}");
         invite(&id);
         for link in self.admin.links(&id).into_values() {
             Person::at(&self.admin.url).run(&["vote", &link, "--choice", "Ada"]).exits(0);
@@ -113,9 +107,9 @@ fn no_file_of_a_server_contains_an_erased_voter() {
     let server = Server::start(&crate::mail::section(&mail));
     let office = Office::of(server.administrator(SECRETARY), SECRETARY, PASSWORD);
     let id = office.hold_election(|id| {
-        office.ask(&format!("POST /elections/{id}/mailings"), r#"{"kind": "invitation"}"#);
+        office.session.fetch(&format!("POST /elections/{id}/mailings"), r#"{"kind": "invitation"}"#);
         eventually("the mailing is done", || {
-            office.ask(&format!("GET /elections/{id}/mailings/1"), "")["mailing"]["state"] == "done"
+            office.session.fetch(&format!("GET /elections/{id}/mailings/1"), "")["mailing"]["state"] == "done"
         });
     });
     let data = server.config.with_file_name("data");
@@ -132,7 +126,7 @@ fn an_erasure_names_the_place_that_the_copy_has_left_until_it_is_deleted() {
     let mut server = Server::start("");
     let office = Office::of(server.administrator(SECRETARY), SECRETARY, PASSWORD);
     let [earlier, first, second] = [(); 3].map(|()| tempfile::tempdir().unwrap());
-    let copy_to = |folder: &Path| office.ask("PUT /network/copy/setup", &json!({"place": {"to": folder}}).to_string());
+    let copy_to = |folder: &Path| office.session.fetch("PUT /network/copy/setup", &json!({"place": {"to": folder}}).to_string());
     copy_to(earlier.path());
     copy_to(first.path());
     let id = office.hold_election(|_| ());
@@ -149,7 +143,7 @@ fn an_erasure_names_the_place_that_the_copy_has_left_until_it_is_deleted() {
     std::fs::remove_dir_all(left).unwrap();
     let erased = office.admin.json(&erase);
     assert_eq!((erased.get("former_copies"), erased.get("buckets")), (None, None));
-    office.ask("DELETE /network/copy/setup", "");
+    office.session.fetch("DELETE /network/copy/setup", "");
     office.admin.run(&erase).exits(0).says(text(second.path()));
 }
 
@@ -158,13 +152,13 @@ fn an_erasure_warns_of_old_versions_if_the_copy_is_or_was_in_a_bucket() {
     let (bucket, mut server) = (Bucket::start(), Server::start(""));
     let office = Office::of(server.administrator(SECRETARY), SECRETARY, PASSWORD);
     let place = json!({"to": PLACE, "endpoint": bucket.endpoint, "access_key_id": ACCESS_KEY});
-    office.ask("PUT /network/copy/setup", &json!({"place": place, "secret_key": SECRET_KEY}).to_string());
+    office.session.fetch("PUT /network/copy/setup", &json!({"place": place, "secret_key": SECRET_KEY}).to_string());
     let id = office.hold_election(|_| ());
     let erase = ["elections", "erase", &id];
     let erased = office.admin.json(&erase);
     assert!(erased["buckets"][0].as_str().unwrap().starts_with(PLACE) && erased.get("former_copies").is_none(), "{erased}");
     assert!(server.logged("old versions").contains(PLACE));
-    office.ask("DELETE /network/copy/setup", "");
+    office.session.fetch("DELETE /network/copy/setup", "");
     office.admin.run(&erase).exits(0).says("may keep old versions");
     office.admin.run(&["members", "erase", "1"]).exits(0).says("may keep old versions");
 }

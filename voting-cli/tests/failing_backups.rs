@@ -11,7 +11,7 @@ use voting_core::seams::{Clock as _, Condition, KeyClass, Store as _, StoreKey};
 use voting_gateway::backup::{self, Metadata};
 
 use crate::support::server::Server;
-use crate::support::{Person, eventually, nobody, text};
+use crate::support::{Person, assert_owner_only, eventually, nobody, text};
 
 const CAUSE: &str = "`{organisation}motto` is not a key that a backup holds";
 
@@ -167,11 +167,10 @@ fn the_backup_of_an_emptied_store_does_not_pass_for_good() {
 
 #[test]
 fn a_configuration_with_the_password_of_redis_is_private() {
-    use std::os::unix::fs::PermissionsExt as _;
     let person = Person::at(&nobody());
     let network = person.path("network");
     person.run(&["cluster", "init", text(&network), "--redis", "redis://default:heron@127.0.0.1:6379"]).exits(0);
     for name in ["authority-0.toml", "gateway-0.toml"] {
-        assert_eq!(network.join(name).metadata().unwrap().permissions().mode() & 0o777, 0o600);
+        assert_owner_only(&network.join(name));
     }
 }

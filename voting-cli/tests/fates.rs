@@ -35,8 +35,7 @@ fn every_check_tells_a_member_that_another_device_has_replaced_their_ballot() {
     secretary.line("elections close Board").exits(0);
     let count = "Number of voters whose ballot was replaced from another device: 1.";
     secretary.line("elections results Board").exits(0).says(count);
-    let bundle = secretary.path("board.bundle").display().to_string();
-    secretary.run(&["export", &id, "-o", &bundle]).exits(0);
+    let bundle = secretary.export(&id);
     ann.run(&["verify", &bundle]).exits(0).says(count).says(&format!("is in the bundle, but does not count: {replaced}"));
     let verified = ben.run(&["verify", &bundle]).exits(0).says("a later ballot from the same device has replaced it");
     assert!(!verified.stderr.contains("warning"), "{verified:?}");

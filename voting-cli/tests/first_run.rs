@@ -1,7 +1,7 @@
 //! A new server gets its administrator and its continuous copy through the API, without a file being edited.
 
 use std::path::Path;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use serde_json::{Value, json};
 use voting_cluster::clock::SystemClock;
@@ -12,7 +12,7 @@ use voting_core::seams::Clock as _;
 use crate::support::bucket::{ACCESS_KEY, Bucket, PLACE, SECRET_KEY};
 use crate::support::server::{PASSWORD, SECRETARY, Server, set_password};
 use crate::support::session::Session;
-use crate::support::{PATIENCE, Person, text};
+use crate::support::{Person, text};
 
 const SET_UP: &str = "PUT /network/copy/setup";
 
@@ -23,19 +23,6 @@ impl Session {
 
     fn copy_to(&self, folder: &Path) -> Value {
         self.send(SET_UP, &json!({"place": {"to": folder}}).to_string())
-    }
-
-    /// Waits until the copy has everything that has happened, and returns its place.
-    fn copied(&self) -> Value {
-        let (now, since) = (SystemClock::new().now(), Instant::now());
-        loop {
-            let status = self.ask("GET /network/copy");
-            if status["complete_at"].as_str().is_some_and(|at| at.parse::<Timestamp>().unwrap() > now) {
-                return status["place"].clone();
-            }
-            assert!(since.elapsed() < PATIENCE, "{status}");
-            std::thread::sleep(Duration::from_millis(50)); // poll interval
-        }
     }
 }
 

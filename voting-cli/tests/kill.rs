@@ -38,9 +38,7 @@ fn no_kill_at_any_moment_loses_or_doubles_an_acknowledged_ballot() {
     let after = after.iter().map(|later| (BALLOTS, *later));
     let mut network = Network::durable();
     let admin = network.person("admin");
-    let file = admin.path("ward.blt").display().to_string();
-    let ballots = BALLOTS.to_string();
-    admin.run(&["generate", "blt", "--seed", &seed.to_string(), "--ballots", &ballots, "--candidates", "6", "-o", &file]).exits(0);
+    let file = admin.generate(&format!("--seed {seed} --ballots {BALLOTS} --candidates 6"));
 
     let mut import = Running::start(&admin, &["import", &file, "--wait", "100", "--output", "json"]);
     wait_until(&mut import, || !admin.files("import.json").is_empty());

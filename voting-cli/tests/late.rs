@@ -8,10 +8,7 @@ use crate::support::server::{PASSWORD, Server};
 fn two_people_add_who_was_forgotten() {
     let server = Server::start("");
     let (secretary, chair) = (server.administrator("secretary@example.org"), Person::at(&server.url));
-    let invite = ["people", "add", "chair@example.org", "--role", "organiser", "--config", server.config.to_str().unwrap()];
-    let invited = server.home.json(&invite);
-    let (_, token) = invited["link"].as_str().unwrap().split_once('#').unwrap();
-    let link = format!("{}/app/password#{token}", server.url);
+    let link = server.invite("chair@example.org", "organiser");
     chair.with_stdin(PASSWORD, &["login", "--link", &link]).exits(0).says("signed in at").says("chair@example.org");
     let id = secretary.draft("Board 2030", &["--open"]);
     let add = ["voters", "add", &id, "-"];
@@ -44,8 +41,7 @@ fn two_people_add_who_was_forgotten() {
     secretary.run(&["elections", "close", &id]).exits(0).says("a request to add voters is unanswered");
     chair.run(&late).exits(0).says("lapsed");
     secretary.line("elections helpers Board --remove Chair@example.org").exits(0).says("none");
-    let bundle = secretary.path("board.bundle").display().to_string();
-    secretary.run(&["export", &id, "-o", &bundle]).exits(0);
+    let bundle = secretary.export(&id);
     let verified = secretary.run(&["verify", &bundle]).exits(0).stdout;
     assert!(told(&verified), "{verified}");
 }

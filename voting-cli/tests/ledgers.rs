@@ -5,6 +5,7 @@ use std::fs;
 use std::path::PathBuf;
 
 use crate::support::running::Running;
+use crate::support::server::lose_store;
 use crate::support::stored::unpack;
 use crate::support::{Ended, Person, nobody};
 
@@ -107,8 +108,6 @@ fn a_damaged_store_comes_from_a_backup() {
     let folder = Folder::new();
     folder.damage("store.redb");
     folder.refusal().says("move store.redb and store.redb.identity").says("voting backup restore");
-    for name in ["store.redb", "store.redb.identity"] {
-        fs::remove_file(folder.path(name)).unwrap();
-    }
+    lose_store(&folder.path(""));
     folder.run().1.says("there are no accounts and rolls");
 }

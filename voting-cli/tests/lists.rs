@@ -2,8 +2,8 @@
 
 use voting_core::testing::workbooks::{Value, xlsx};
 
-use crate::support::Person;
 use crate::support::server::Server;
+use crate::support::{Person, assert_owner_only};
 
 #[test]
 fn notes_are_always_printed_and_their_options_give_the_right_roll() {
@@ -84,11 +84,7 @@ fn links_and_the_roll_are_printed_or_saved_as_text_for_a_spreadsheet() {
         format!("7,\"Lee, Zoë\",lee@example.org,,{},{link}\r\n", field(1, "code")),
     ];
     assert_eq!(std::fs::read_to_string(&path).unwrap(), expected.concat());
-    #[cfg(unix)]
-    {
-        use std::os::unix::fs::PermissionsExt as _;
-        assert_eq!(std::fs::metadata(&path).unwrap().permissions().mode() & 0o777, 0o600);
-    }
+    assert_owner_only(&path);
     save(&[]).exits(2).says("exists already");
     save(&["--force"]).exits(0);
 

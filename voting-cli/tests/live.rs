@@ -5,15 +5,15 @@ use std::time::Instant;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use serde_json::{Value, json};
-use voting_cluster::testing::http::{get, request};
+use serde_json::json;
+use voting_cluster::testing::http::request;
 use voting_cluster::testing::{Deployment, Part};
 use voting_core::Canonical as _;
 use voting_core::ballot::SignedBallot;
 
-use crate::support::deployment::{person, voting};
+use crate::support::deployment::{evening, events, person, voting};
 use crate::support::running::Running;
-use crate::support::ws::{Client, Seen, ballots_of, take_ballots};
+use crate::support::ws::{Client, ballots_of, take_ballots};
 
 /// The number of ballots in the import that runs while a gateway is killed.
 const BALLOTS: usize = 900;
@@ -22,19 +22,6 @@ const BEFORE: usize = 150;
 
 fn address(network: &Deployment, gateway: usize) -> SocketAddr {
     network.urls()[gateway].trim_start_matches("http://").parse().unwrap()
-}
-
-/// The ballots of an election as a gateway reads them from the ledger.
-fn ledger(url: &str, election: &str) -> Vec<Seen> {
-    let (mut all, mut after) = (Vec::new(), String::new());
-    loop {
-        let page = get(url, &format!("/elections/{election}/events?limit=1000{after}")).unwrap().json();
-        if page["events"].as_array().is_none_or(Vec::is_empty) {
-            return all;
-        }
-        all.extend(ballots_of(&page));
-        after = format!("&after={}", page["next"].as_str().unwrap());
-    }
 }
 
 #[test]
@@ -46,8 +33,7 @@ fn clients_of_a_killed_gateway_go_on_at_the_other_and_votes_show_everywhere() {
 
     // The import uses the surviving gateway. The client subscribes at the one that will be killed.
     let admin = person(&network, 1, "admin");
-    let file = admin.path("ward.blt").display().to_string();
-    admin.run(&["generate", "blt", "--seed", "5", "--ballots", &BALLOTS.to_string(), "--candidates", "4", "-o", &file]).exits(0);
+    let file = admin.generate(&format!("--seed 5 --ballots {BALLOTS} --candidates 4"));
     let (mut client, import, election) = runtime.block_on(async {
         let mut client = Client::hello(address(&network, 0), None, json!({})).await;
         client.follow("elections").await;
@@ -93,15 +79,14 @@ fn clients_of_a_killed_gateway_go_on_at_the_other_and_votes_show_everywhere() {
     println!("{seen_before} ballots seen at the killed gateway, all {BALLOTS} {:.1?} later at the other", killed.elapsed());
     let ended = import.end();
     assert_eq!(ended.code, 0, "{ended:#?}");
-    assert_eq!(seen, ledger(&network.urls()[1], &election), "every ballot once, in the order of the ledger");
+    let ledger = ballots_of(&json!({"events": events(&network.urls()[1..], &election)}));
+    assert_eq!(seen, ledger, "every ballot once, in the order of the ledger");
 }
 
 /// A vote cast at one gateway updates the live result at the other.
 fn votes_show_at_the_other_gateway(runtime: &tokio::runtime::Runtime, network: &Deployment) {
     let bob = person(network, 0, "bob");
-    let elections = bob.json(&["elections", "list"]);
-    let named = |item: &&Value| item["title"].as_str().is_some_and(|title| title.starts_with("Evening"));
-    let election = elections.as_array().unwrap().iter().find(named).unwrap()["id"].as_str().unwrap().to_owned();
+    let election = evening(&bob);
     let results = format!("election:{election}:results");
     let mut client = runtime.block_on(async {
         let mut client = Client::hello(address(network, 1), None, json!({})).await;
@@ -120,9 +105,7 @@ fn votes_show_at_the_other_gateway(runtime: &tokio::runtime::Runtime, network: &
 /// recorded.
 fn progress_shows_who_has_a_ballot(runtime: &tokio::runtime::Runtime, network: &mut Deployment) {
     let alice = person(network, 0, "alice");
-    let elections = alice.json(&["elections", "list"]);
-    let named = |item: &&Value| item["title"].as_str().is_some_and(|title| title.starts_with("Evening"));
-    let election = elections.as_array().unwrap().iter().find(named).unwrap()["id"].as_str().unwrap().to_owned();
+    let election = evening(&alice);
     // Certify the key while there is a quorum. Sign without sending, to know the ballot's hash in advance.
     let signed = alice.json(&["vote", &election, "--choice", "Tuesday", "--sign-only"]);
     let ballot = SignedBallot::from_canonical(&STANDARD.decode(signed["ballot"].as_str().unwrap()).unwrap()).unwrap();

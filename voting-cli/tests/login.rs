@@ -1,11 +1,9 @@
 //! `voting login` through the browser, and with a second factor.
 
-use std::path::Path;
-
 use crate::support::browser::{self, Browser, OPENED};
 use crate::support::network::Network;
 use crate::support::running::Running;
-use crate::support::server::{PASSWORD, SECRETARY, Server};
+use crate::support::server::{PASSWORD, SECRETARY, Server, lose_store};
 use crate::support::terminal::typed;
 use crate::support::{Ended, Person, Stub, nobody};
 
@@ -20,12 +18,6 @@ fn start(settings: &str) -> (Server, Browser, Person) {
 
 fn login(person: &Person, more: &[&str]) -> Ended {
     person.with_stdin(PASSWORD, &[&LOGIN, more].concat())
-}
-
-fn lose_store(data: &Path) {
-    for name in ["store.redb", "store.redb.identity"] {
-        std::fs::remove_file(data.join(name)).unwrap();
-    }
 }
 
 #[test]

@@ -38,19 +38,7 @@ fn a_server_that_waits_for_its_copy_burns_and_no_confirmed_ballot_is_lost() {
     let sealed = club.with_members(sealed);
     let early: Vec<_> = (0..3).map(|member| sealed.vote(member)).collect();
 
-    let file = club.secretary.path("ward.blt").display().to_string();
-    club.secretary.json(&[
-        "generate",
-        "blt",
-        "--seed",
-        &seed.to_string(),
-        "--ballots",
-        &BALLOTS.to_string(),
-        "--candidates",
-        "6",
-        "-o",
-        &file,
-    ]);
+    let file = club.secretary.generate(&format!("--seed {seed} --ballots {BALLOTS} --candidates 6"));
     let import = ["import", &file, "--title", "Ward", "--wait", "200"];
     let (mut running, mut arriving) = (Running::start(&club.secretary, &import), Arriving::at(&club.secretary));
     wait_until(&mut running, || arriving.count() >= moment);
@@ -190,7 +178,7 @@ fn a_damaged_or_missing_piece_is_named_and_never_skipped_in_silence() {
 #[test]
 fn a_server_that_was_replaced_or_rolled_back_refuses_to_start() {
     let disk = tempfile::tempdir().unwrap();
-    let club = Club::start(&format!("to = '{}'\nwait = true\n", disk.path().display()));
+    let club = Club::with_copy_in(disk.path());
     let election = club.open("Board");
     let (image, file) = (club.secretary.path("image"), club.secretary.path("old.backup"));
     club.secretary.json(&["backup", "create", "--config", text(&club.server.config), "-o", text(&file)]);

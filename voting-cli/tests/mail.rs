@@ -1,49 +1,20 @@
 //! `kill -9` while thousands of mails go out, through a real mail server.
 
 use std::collections::BTreeMap;
-use std::fmt::Write as _;
 use std::time::Duration;
 
-use reqwest::{Client, Method};
-use serde_json::{Value, json};
+use serde_json::json;
 use voting_gateway::testing::smtp::MailServer;
 
-use crate::support::server::{PASSWORD, Server};
+use crate::support::numbered_roll;
+use crate::support::server::{PASSWORD, SECRETARY, Server};
+use crate::support::session::Session;
 
-const ADMINISTRATOR: &str = "secretary@example.org";
 /// `make soak` builds for release, and has the larger numbers.
 const VOTERS: usize = if cfg!(debug_assertions) { 800 } else { 5_000 };
 const KILLS: usize = if cfg!(debug_assertions) { 3 } else { 8 };
 /// A wait that reaches this timeout indicates a stall.
 const PATIENCE: Duration = Duration::from_secs(240);
-
-/// An API client that is signed in as the administrator.
-struct Office {
-    http: Client,
-    url: String,
-    token: String,
-    runtime: tokio::runtime::Runtime,
-}
-
-impl Office {
-    fn enter(url: &str) -> Self {
-        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().unwrap();
-        let _ = rustls::crypto::ring::default_provider().install_default(); // fails only if already installed
-        let mut office = Self { http: Client::new(), url: url.to_owned(), token: String::new(), runtime };
-        let login = json!({"email": ADMINISTRATOR, "password": PASSWORD});
-        office.token = office.ask(Method::POST, "/auth/login", Some(login))["access_token"].as_str().unwrap().to_owned();
-        office
-    }
-
-    fn ask(&self, method: Method, path: &str, body: Option<Value>) -> Value {
-        let request = self.http.request(method, format!("{}{path}", self.url)).bearer_auth(&self.token);
-        let request = match body {
-            Some(body) => request.json(&body),
-            None => request,
-        };
-        self.runtime.block_on(async { request.send().await.unwrap().error_for_status().unwrap().json().await.unwrap() })
-    }
-}
 
 /// Returns the section `[mail]` for this server.
 pub(crate) fn section(server: &MailServer) -> String {
@@ -63,18 +34,13 @@ pub(crate) fn section(server: &MailServer) -> String {
 fn killed_at_any_moment_everybody_gets_one_mail_and_at_most_the_one_under_way_comes_twice() {
     let server = MailServer::start();
     let mut club = Server::start(&section(&server));
-    let admin = club.administrator(ADMINISTRATOR);
+    let admin = club.administrator(SECRETARY);
     let created = ["elections", "create", "--title", "Members", "--open", "--candidate", "Ada", "--output", "json"];
     let id = admin.run(&created).exits(0).json()["id"].as_str().unwrap().to_owned();
-    let mut roll = "email\n".to_owned();
-    for number in 0..VOTERS {
-        writeln!(roll, "member-{number}@example.org").unwrap();
-    }
-    admin.with_stdin(&roll, &["voters", "import", "-", "--election", &id]).exits(0);
+    admin.with_stdin(&numbered_roll(VOTERS), &["voters", "import", "-", "--election", &id]).exits(0);
     admin.run(&["elections", "publish", &id]).exits(0);
-    let office = Office::enter(&club.url);
     let mailings = format!("/elections/{id}/mailings");
-    office.ask(Method::POST, &mailings, Some(json!({"kind": "invitation"})));
+    Session::of(&club.url, SECRETARY, PASSWORD).fetch(&format!("POST {mailings}"), r#"{"kind": "invitation"}"#);
 
     for kill in 1..=KILLS {
         let taken = server.wait_for(kill * VOTERS / (KILLS + 1)).len();
@@ -83,9 +49,9 @@ fn killed_at_any_moment_everybody_gets_one_mail_and_at_most_the_one_under_way_co
         assert!(taken < VOTERS, "it was over before it was killed");
     }
     let started = std::time::Instant::now();
-    let office = Office::enter(&club.url);
+    let session = Session::of(&club.url, SECRETARY, PASSWORD);
     let mailing = loop {
-        let mailing = office.ask(Method::GET, &format!("{mailings}/1?limit=1"), None)["mailing"].clone();
+        let mailing = session.fetch(&format!("GET {mailings}/1?limit=1"), "")["mailing"].clone();
         if mailing["state"] == "done" {
             break mailing;
         }
@@ -98,7 +64,7 @@ fn killed_at_any_moment_everybody_gets_one_mail_and_at_most_the_one_under_way_co
     for mail in server.taken() {
         *times.entry(mail.to).or_default() += 1;
     }
-    assert!(times.remove(ADMINISTRATOR).is_some(), "the command line was a new device");
+    assert!(times.remove(SECRETARY).is_some(), "the command line was a new device");
     let twice = times.values().filter(|times| **times == 2).count();
     println!("{} voters have their mail, {twice} of them twice after {KILLS} kills", times.len());
     assert_eq!(times.len(), VOTERS);
@@ -109,7 +75,7 @@ fn killed_at_any_moment_everybody_gets_one_mail_and_at_most_the_one_under_way_co
 fn the_command_line_says_why_mail_is_paused() {
     let server = MailServer::start();
     let club = Server::start(&format!("{}per_day = 1\n", section(&server)));
-    let admin = club.administrator(ADMINISTRATOR);
+    let admin = club.administrator(SECRETARY);
     for address in ["ann@example.org", "ben@example.org"] {
         admin.run(&["people", "add", address, "--role", "organiser"]).exits(0);
     }
@@ -123,7 +89,7 @@ fn the_command_line_says_why_mail_is_paused() {
     };
     assert!(status.contains("1 of 1 mails") && status.contains("next try"), "{status}");
     let club = club.kill_and_restart();
-    assert_eq!(Office::enter(&club.url).ask(Method::GET, "/mail/status", None)["quota"], json!({"per_day": 1, "used": 1}));
+    assert_eq!(Session::of(&club.url, SECRETARY, PASSWORD).ask("GET /mail/status")["quota"], json!({"per_day": 1, "used": 1}));
     admin.run(&["mail", "resume"]).exits(0);
     let test = admin.run(&["mail", "test"]);
     assert!(test.code != 0 && test.stderr.contains("no mail was sent: the limit per day is reached"), "{}", test.stderr);

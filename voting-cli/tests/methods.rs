@@ -79,8 +79,7 @@ fn every_method_counts_from_the_ballot_to_a_verified_bundle() {
         let text = admin.run(&["elections", "results", &id]).exits(0).stdout;
         assert!(text.contains(if lists { "seats" } else { "elected" }), "{text}");
 
-        let bundle = admin.path(&format!("{method}.bundle")).display().to_string();
-        admin.json(&["export", &id, "-o", &bundle]);
+        let bundle = admin.export(&id);
         let report = offline.json(&["verify", &bundle, "--genesis", &network.genesis]);
         assert_eq!(report["summary"]["report"]["contests"][0]["method"], method.as_str());
 
@@ -111,8 +110,7 @@ fn an_election_goes_by_its_settings_and_its_ballots_are_counted_by_them_elsewher
         [&alice, &bob].into_iter().zip(said).for_each(|(voter, said)| drop(voter.json(&[&["vote", &id], said].concat())));
         admin.json(&["elections", "close", &id]);
         let result = admin.json(&["elections", "results", &id]);
-        let bundle = admin.path(&format!("{id}.bundle")).display().to_string();
-        admin.json(&["export", &id, "-o", &bundle]);
+        let bundle = admin.export(&id);
         offline.json(&["verify", &bundle, "--genesis", &network.genesis]);
         let ballots = admin.path(&format!("{id}.csv")).display().to_string();
         let again = admin.json(&["export", &id, "--format", "csv", "-o", &ballots])["command"].as_str().unwrap().to_owned();
@@ -244,15 +242,13 @@ fn a_ballot_says_what_the_contest_asks_for() {
 fn a_file_of_rankings_is_counted_alike_here_and_by_the_authorities() {
     let network = Network::start();
     let admin = network.person("admin");
-    let file = admin.path("ward.blt").display().to_string();
-    admin.run(&["generate", "blt", "--seed", "7", "--ballots", "300", "--candidates", "7", "--seats", "3", "-o", &file]).exits(0);
+    let file = admin.generate("--seed 7 --ballots 300 --candidates 7 --seats 3");
     for method in ["scottish-stv", "meek-stv", "schulze", "approval"] {
         let result = admin.json(&["import", &file, "--method", method, "--title", method]);
         assert_eq!((&result["agrees"], &result["ballots"]), (&Value::Bool(true), &300.into()), "{method}: {result}");
         let winners = result["options"].as_array().unwrap().iter().filter(|option| option["elected"] == true).count();
         assert_eq!(winners, 3, "{method}");
-        let bundle = admin.path(&format!("{method}.bundle")).display().to_string();
-        admin.json(&["export", result["election"].as_str().unwrap(), "-o", &bundle]);
+        let bundle = admin.export(result["election"].as_str().unwrap());
         admin.json(&["verify", &bundle]);
     }
     // A tied motion fails both on the server and in the local count.

@@ -22,7 +22,7 @@ fn the_commands_of_the_manual_move_a_running_server_and_nothing_is_lost() {
     let blocks = page.split("```sh\n").skip(1).map(|rest| rest.split("```").next().unwrap());
     let [out, arrive, cancel] = blocks.filter(|block| block.contains("voting move")).collect::<Vec<_>>().try_into().unwrap();
     let place = tempfile::tempdir().unwrap();
-    let club = Club::start(&format!("to = '{}'\nwait = true\n", place.path().display()));
+    let club = Club::with_copy_in(place.path());
     let election = club.open("Board");
     let first = election.vote(0);
     let Club { server, secretary, key } = club;

@@ -12,10 +12,6 @@ use crate::support::server::{PASSWORD, SECRETARY, Server};
 use crate::support::session::Session;
 use crate::support::{Ended, Person, eventually, text};
 
-fn club_with_copy_in(place: &Path) -> Club {
-    Club::start(&format!("to = '{}'\nwait = true\n", place.display()))
-}
-
 /// Runs a server that is expected to refuse.
 fn refused(machine: &Person, config: &Path) -> Ended {
     machine.run(&["serve", "--config", text(config), "--listen", "127.0.0.1:0"])
@@ -30,7 +26,7 @@ fn recover(machine: &Person, key: &str, place: &Path, more: &[&str]) -> (Ended, 
 #[test]
 fn a_recovery_that_the_old_server_has_outrun_does_not_start_and_does_not_disturb_it() {
     let place = tempfile::tempdir().unwrap();
-    let club = club_with_copy_in(place.path());
+    let club = Club::with_copy_in(place.path());
     let (election, machine) = (club.open("Board"), Person::at(&club.server.url));
     election.vote(0);
     recover(&machine, &club.key, place.path(), &[]).0.exits(2).says("still running").says("voting backup drill");
@@ -51,7 +47,7 @@ fn a_recovery_that_the_old_server_has_outrun_does_not_start_and_does_not_disturb
 #[test]
 fn a_server_that_wakes_up_after_it_was_replaced_confirms_nothing() {
     let place = tempfile::tempdir().unwrap();
-    let club = club_with_copy_in(place.path());
+    let club = Club::with_copy_in(place.path());
     let election = club.open("Board");
     election.vote(0);
     let Club { server, key, .. } = club;
@@ -79,7 +75,7 @@ fn a_server_that_wakes_up_after_it_was_replaced_confirms_nothing() {
 #[test]
 fn the_clone_that_starts_second_is_refused_and_the_copy_can_be_claimed_back() {
     let place = tempfile::tempdir().unwrap();
-    let club = club_with_copy_in(place.path());
+    let club = Club::with_copy_in(place.path());
     let election = club.open("Board");
     let Club { server, secretary, .. } = club;
     let (clone, config) = (secretary.path("clone"), server.config.clone());
@@ -105,7 +101,7 @@ fn the_clone_that_starts_second_is_refused_and_the_copy_can_be_claimed_back() {
 #[test]
 fn a_folder_that_was_copied_from_a_running_server_does_not_stop_it() {
     let place = tempfile::tempdir().unwrap();
-    let club = club_with_copy_in(place.path());
+    let club = Club::with_copy_in(place.path());
     let (election, clone) = (club.open("Board"), club.secretary.path("clone"));
     election.vote(0);
     copy_folder(club.server.config.parent().unwrap(), &clone);
@@ -120,7 +116,7 @@ fn an_empty_mount_point_is_a_fault_and_not_a_copy() {
     let disk = tempfile::tempdir().unwrap();
     let (mount, share) = (disk.path().join("nas"), disk.path().join("share"));
     std::fs::create_dir(&mount).unwrap();
-    let club = club_with_copy_in(&mount);
+    let club = Club::with_copy_in(&mount);
     let election = club.open("Board");
     election.vote(0);
     let unmount = || std::fs::rename(&mount, &share).and_then(|()| std::fs::create_dir(&mount)).unwrap();
@@ -168,7 +164,7 @@ fn the_browser_turns_waiting_on_and_an_abandoned_copy_promises_nothing() {
 #[test]
 fn a_copy_that_the_settings_no_longer_name_is_marked_and_a_recovery_can_go_back_in_time() {
     let place = tempfile::tempdir().unwrap();
-    let club = club_with_copy_in(place.path());
+    let club = Club::with_copy_in(place.path());
     let election = club.open("Board");
     election.vote(0);
     let between = voting_core::seams::Clock::now(&voting_cluster::clock::SystemClock::new()).to_string();

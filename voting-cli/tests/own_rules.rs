@@ -62,8 +62,7 @@ fn saved_rules_cap_an_employer_in_a_secret_election() {
     }
     admin.close(&id);
 
-    let bundle = admin.path("board.bundle").display().to_string();
-    admin.run(&["export", &id, "-o", &bundle]).exits(0);
+    let bundle = admin.export(&id);
     for command in [&["elections", "results", id.as_str()][..], &["verify", bundle.as_str()]] {
         admin.run(command).exits(0).says(CAP).says("Bob was passed over").says("substitute 1").says("meets the quorum");
     }
@@ -212,8 +211,7 @@ fn a_list_gives_way_to_somebody_whose_name_was_corrected() {
 
     let result = admin.run(&["elections", "results", &id]).exits(0).says("Red won 1 seat with 1 vote: Ann (corrected from Anne).");
     assert!(!result.stdout.contains("was corrected to"), "{result:?}");
-    let bundle = admin.path("council.bundle").display().to_string();
-    admin.run(&["export", &id, "-o", &bundle]).exits(0);
+    let bundle = admin.export(&id);
     admin.run(&["verify", &bundle]).exits(0).says(&format!("who picked {giving_way}: coin"));
     admin
         .run(&["export", &id, "--format", "csv", "-o", &admin.path("council.csv").display().to_string()])

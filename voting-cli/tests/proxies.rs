@@ -127,24 +127,12 @@ fn behind_nginx_caddy_and_haproxy_people_are_told_apart_and_live_connections_ope
     let mut server = Running::start(&person, &serve);
     server.started();
 
-    let (key, certificate) = (dir.join("vote.example.org.key"), dir.join("vote.example.org.pem"));
-    let new = [
-        "req",
-        "-x509",
-        "-nodes",
-        "-newkey",
-        "ec",
-        "-pkeyopt",
-        "ec_paramgen_curve:prime256v1",
-        "-subj",
-        "/CN=localhost",
-        "-days",
-        "2",
-    ];
-    let made = Command::new("openssl").args(new).arg("-keyout").arg(&key).arg("-out").arg(&certificate).output().unwrap();
-    assert!(made.status.success(), "{made:?}");
-    let both = [fs::read(&certificate).unwrap(), fs::read(&key).unwrap()].concat();
-    fs::write(dir.join("both.vote.example.org.pem"), both).unwrap();
+    let own = rcgen::generate_simple_self_signed(["localhost".to_owned()]).unwrap();
+    let certificate = own.cert.pem();
+    let key = own.signing_key.serialize_pem();
+    fs::write(dir.join("vote.example.org.pem"), &certificate).unwrap();
+    fs::write(dir.join("vote.example.org.key"), &key).unwrap();
+    fs::write(dir.join("both.vote.example.org.pem"), certificate + &key).unwrap();
     let large = dir.join("large.csv");
     fs::write(&large, "a@example.org\n".repeat(200_000)).unwrap();
 

@@ -122,8 +122,7 @@ fn an_election_that_is_run_by_hand_has_no_dates() {
     let asked = typed(&admin, &["elections", "cancel", TITLE, "--reason", "A test."], &[(QUESTION, "n\n")]).exits(2).stdout;
     assert!(!asked.contains("to end"), "{asked}");
 
-    let file = admin.path("election.json");
-    std::fs::write(&file, r#"{"title": "Shed", "candidates": ["Yes", "No"], "secrecy": "open"}"#).unwrap();
-    let from_file = admin.run(&["elections", "create", "--file", file.to_str().unwrap()]).exits(0).stdout;
+    let file = admin.write("election.json", r#"{"title": "Shed", "candidates": ["Yes", "No"], "secrecy": "open"}"#);
+    let from_file = admin.run(&["elections", "create", "--file", &file]).exits(0).stdout;
     assert_eq!(from_file.matches("by hand").count(), 2, "{from_file}");
 }

@@ -1,7 +1,6 @@
 //! The doctor's bug report contains the useful data and no secrets.
 
 use std::fs;
-use std::os::unix::fs::PermissionsExt as _;
 
 use serde_json::Value;
 use voting_cluster::local::free_ports;
@@ -9,7 +8,7 @@ use voting_cluster::testing::http::request;
 use voting_cluster::testing::{Deployment, Part};
 
 use crate::support::deployment::{person, voting};
-use crate::support::{Person, nobody};
+use crate::support::{Person, assert_owner_only, nobody};
 
 /// Generates the report, and asserts that it contains none of these secrets.
 fn report(person: &Person, args: &[&str], secrets: &[&str]) -> Value {
@@ -20,7 +19,7 @@ fn report(person: &Person, args: &[&str], secrets: &[&str]) -> Value {
     for secret in secrets {
         assert_eq!(text.lines().find(|line| line.contains(secret)), None, "{secret}");
     }
-    assert_eq!(fs::metadata(&file).unwrap().permissions().mode() & 0o777, 0o600);
+    assert_owner_only(&file);
     fs::remove_file(file).unwrap();
     serde_json::from_str(&text).unwrap()
 }

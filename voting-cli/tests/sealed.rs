@@ -22,7 +22,7 @@ use crate::support::rollback::Snapshot;
 use crate::support::running::Running;
 use crate::support::session::Session;
 use crate::support::terminal::typed;
-use crate::support::{Ended, Person};
+use crate::support::{Ended, Person, eventually};
 
 const ROLL: &str = "email,name\nalice@example.com,Alice\nbob@example.com,Bob\ncarol@example.com,Carol\n";
 
@@ -35,6 +35,13 @@ fn demo(url: &str) -> String {
     let elections = get(url, "/elections");
     let sealed = elections.as_array().unwrap().iter().find(|election| election["title"] == "Bicycle shed (sealed)").unwrap();
     sealed["id"].as_str().unwrap().to_owned()
+}
+
+/// The values of `--trustee` that name the demonstration's trustees.
+fn demo_trustees(url: &str) -> Vec<String> {
+    let shown = get(url, &format!("/elections/{}", demo(url)));
+    let named = |trustee: &Value| format!("{}={}", trustee["name"].as_str().unwrap(), trustee["key"].as_str().unwrap());
+    shown["sealing"]["trustees"].as_array().unwrap().iter().map(named).collect()
 }
 
 /// Five trustees who have made their keys, and an election that names them, waiting for its ceremony.
@@ -204,13 +211,12 @@ fn three_of_five_trustees_open_what_the_voters_have_sealed() {
     }
     assert_eq!(shed.run(3, "decrypt", &["--yes", "--output", "json"]).exits(3).error_code(), "sealed_decryption_twice");
     // Trustees refuse to decrypt a tampered bundle.
-    let bundle = shed.admin.path("shed.bundle");
-    shed.admin.run(&["export", &shed.id, "-o", bundle.to_str().unwrap()]).exits(0);
+    let bundle = shed.admin.export(&shed.id);
     let mut bytes = fs::read(&bundle).unwrap();
     let middle = bytes.len() / 2;
     bytes[middle] ^= 1;
     fs::write(&bundle, &bytes).unwrap();
-    shed.run(5, "decrypt", &["--yes", "--bundle", bundle.to_str().unwrap()]).exits(5);
+    shed.run(5, "decrypt", &["--yes", "--bundle", &bundle]).exits(5);
     shed.run(5, "decrypt", &["--yes"]).exits(0);
     let late = shed.run(4, "decrypt", &["--yes", "--output", "json"]).exits(0).json();
     assert_eq!(late["needed"], false);
@@ -223,9 +229,7 @@ fn three_of_five_trustees_open_what_the_voters_have_sealed() {
     let votes: Vec<_> =
         result["contests"][0]["options"].as_array().unwrap().iter().map(|line| (&line["name"], &line["votes"])).collect();
     assert_eq!(votes, [(&json!("Yes"), &json!(2)), (&json!("No"), &json!(1))]);
-    let bundle = alice.path("result.bundle");
-    alice.run(&["export", &shed.id, "-o", bundle.to_str().unwrap()]).exits(0);
-    let report = alice.json(&["verify", bundle.to_str().unwrap()]);
+    let report = alice.json(&["verify", &alice.export(&shed.id)]);
     let unchecked = report["checks"].as_array().unwrap().iter().filter(|check| check["outcome"] != "passed");
     assert_eq!(unchecked.map(|check| check["code"].as_str().unwrap()).collect::<Vec<_>>(), ["extends"]);
 }
@@ -283,16 +287,9 @@ fn a_ceremony_goes_on_without_trustees_who_do_not_come() {
 fn an_imported_file_is_sealed_counted_and_agrees() {
     let network = Network::start();
     let admin = network.person("admin");
-    let shown = get(&network.url, &format!("/elections/{}", demo(&network.url)));
-    let file = admin.path("ward.blt").to_str().unwrap().to_owned();
-    admin.run(&["generate", "blt", "--ballots", "150", "--candidates", "4", "--seed", "5", "-o", &file]).exits(0);
+    let file = admin.generate("--ballots 150 --candidates 4 --seed 5");
     let mut import = vec!["import", file.as_str(), "--output", "json", "--threshold", "3"];
-    let trustees: Vec<_> = shown["sealing"]["trustees"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|trustee| format!("{}={}", trustee["name"].as_str().unwrap(), trustee["key"].as_str().unwrap()))
-        .collect();
+    let trustees = demo_trustees(&network.url);
     trustees.iter().for_each(|trustee| import.extend(["--trustee", trustee]));
     let done = admin.run(&import).exits(0).json();
     assert_eq!((&done["agrees"], &done["ballots"]), (&true.into(), &150.into()));
@@ -316,13 +313,7 @@ fn credentials_made_elsewhere_vote_without_accounts_and_nobody_votes_for_the_oth
     let twice = ["voters", "credentials", "--file", labels.to_str().unwrap(), "-o", other.to_str().unwrap()];
     assert!(authority.run(&twice).exits(2).stderr.contains("`a` cannot be a label"));
 
-    let shown = get(&network.url, &format!("/elections/{}", demo(&network.url)));
-    let trustees: Vec<_> = shown["sealing"]["trustees"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|t| format!("{}={}", t["name"].as_str().unwrap(), t["key"].as_str().unwrap()))
-        .collect();
+    let trustees = demo_trustees(&network.url);
     let mut create =
         vec!["elections", "create", "--title", "Members", "--candidate", "Ada", "--candidate", "Bob", "--output", "json"];
     trustees.iter().for_each(|trustee| create.extend(["--trustee", trustee]));
@@ -337,9 +328,7 @@ fn credentials_made_elsewhere_vote_without_accounts_and_nobody_votes_for_the_oth
     assert_eq!(late.error_code(), "roll_frozen");
     admin.run(&["elections", "publish", &id]).exits(0);
     // The simulated trustees hold their ceremony by themselves.
-    while get(&network.url, &format!("/elections/{id}/ceremony"))["phase"] != "done" {
-        std::thread::yield_now();
-    }
+    eventually("the ceremony is done", || get(&network.url, &format!("/elections/{id}/ceremony"))["phase"] == "done");
     admin.publish_and_open(&id);
     let open = get(&network.url, &format!("/elections/{id}"));
     assert_eq!((&open["frozen_roll"], &open["sealing"]["roll_root"]), (&root, &root));
@@ -358,9 +347,7 @@ fn credentials_made_elsewhere_vote_without_accounts_and_nobody_votes_for_the_oth
     let refused = voter.run(&["vote", &id, "--choice", "Bob", "--credential", &stray, "--output", "json"]).exits(3);
     assert_eq!(refused.error_code(), "key_not_certified");
     admin.run(&["elections", "close", &id]).exits(0);
-    while get(&network.url, &format!("/elections/{id}"))["phase"] != "tallied" {
-        std::thread::yield_now();
-    }
+    eventually("the trustees decrypt", || get(&network.url, &format!("/elections/{id}"))["phase"] == "tallied");
     admin.run(&["elections", "close", &id]).exits(0);
     let result = voter.json(&["elections", "results", &id]);
     assert_eq!(result["contests"][0]["options"][0]["votes"], 2);
@@ -525,9 +512,8 @@ fn nothing_that_opens_a_ballot_is_in_the_servers_memory_or_on_its_disks() {
 fn an_election_that_names_no_trustees_is_sealed_by_those_of_the_office() {
     let network = Network::start();
     let admin = network.person("admin");
-    let file = admin.path("usual.json");
-    std::fs::write(&file, r#"{"title": "Usual", "candidates": ["Ada", "Bob"], "secrecy": "sealed"}"#).unwrap();
-    let created = admin.json(&["elections", "create", "--file", file.to_str().unwrap()]);
+    let file = admin.write("usual.json", r#"{"title": "Usual", "candidates": ["Ada", "Bob"], "secrecy": "sealed"}"#);
+    let created = admin.json(&["elections", "create", "--file", &file]);
     assert_eq!((&created["secrecy"], created["sealing"]["trustees"].as_array().unwrap().len()), (&"sealed".into(), 5));
     assert_eq!(created["sealing"]["trustees"][4]["name"], "Simulated trustee 5");
     let said = admin.run(&["elections", "show", "Usual"]).exits(0).stdout;

@@ -1,11 +1,9 @@
 //! An operator closes an election twice, from a copy of the server's disk, to learn the vote in which the two results differ.
 
-use std::fmt::Write as _;
-
 use crate::support::network::Network;
 use crate::support::rollback::Snapshot;
 use crate::support::running::Running;
-use crate::support::{Ended, Person};
+use crate::support::{Ended, Person, numbered_roll};
 
 const WEAK: &str = "could obtain two results";
 
@@ -43,11 +41,7 @@ fn with_a_weak_threshold_everyone_is_warned_and_the_second_result_raises_the_ala
     assert!(!shown.stdout.contains(WEAK), "{shown:?}");
 
     let id = admin.draft("Weak", &[&board[..], &["--threshold", "2"]].concat());
-    let roll = (1..=12).fold("email\n".to_owned(), |mut roll, number| {
-        writeln!(roll, "voter{number}@example.org").unwrap();
-        roll
-    });
-    admin.with_stdin(&roll, &["voters", "add", &id, "-"]).exits(0);
+    admin.with_stdin(&numbered_roll(12), &["voters", "add", &id, "-"]).exits(0);
     admin.run(&["elections", "publish", &id, "--wait", "0"]).exits(0);
     let ceremonies = [&ann, &ben].map(|it| Running::start(&it.person, &["trustee", "ceremony", &id, "--key", &it.key, "--yes"]));
     for ceremony in ceremonies {
@@ -82,9 +76,7 @@ fn with_a_weak_threshold_everyone_is_warned_and_the_second_result_raises_the_ala
     assert_eq!(ben.decrypt(&id).exits(0).json()["comparison"], "same", "he cannot tell");
     copy().exits(5).says("history_changed").says("with 11 ballots, but now it was closed at").says("with 12");
 
-    let bundle = observer.path("bundle");
-    observer.run(&["export", &id, "-o", bundle.to_str().unwrap()]).exits(0);
-    observer.run(&["verify", bundle.to_str().unwrap()]).exits(0).says(WEAK);
+    observer.run(&["verify", &observer.export(&id)]).exits(0).says(WEAK);
     let secrecy = voting_cluster::testing::http::get(&observer.url, &format!("/elections/{id}/secrecy")).unwrap().json();
     assert_eq!(secrecy["weak_threshold"], true);
 }

@@ -4,11 +4,11 @@ use std::time::{Duration, Instant};
 
 use serde_json::Value;
 use voting_cluster::testing::http;
-use voting_core::bundle::{BundleItem, BundleReader};
+use voting_core::Timestamp;
 use voting_core::entry::{Entry, TrusteeStep};
 use voting_core::sealed::mix::MixStep;
-use voting_core::{Canonical as _, Timestamp};
 
+use crate::support::history::entries_of;
 use crate::support::network::Network;
 use crate::support::running::Running;
 use crate::support::server::Server;
@@ -122,17 +122,7 @@ fn the_result_arrives_after_kills_between_the_parts_of_a_mix() {
 
 /// Returns the times of the blocks that have a part of a mix.
 fn times_of_parts(bundle: &str) -> Vec<Timestamp> {
-    let mut reader = BundleReader::open(std::io::BufReader::new(std::fs::File::open(bundle).unwrap())).unwrap();
-    let mut times = Vec::new();
-    while let Some(block) = reader.next_block().unwrap() {
-        for item in &block.items {
-            if let BundleItem::Own(bytes) = item
-                && let Ok(Entry::Trustee(act)) = Entry::from_canonical(bytes.as_slice())
-                && matches!(act.content.step, TrusteeStep::Mix(MixStep::Part(_)))
-            {
-                times.push(block.header.timestamp);
-            }
-        }
-    }
-    times
+    let is_part =
+        |entry: &Entry| matches!(entry, Entry::Trustee(act) if matches!(act.content.step, TrusteeStep::Mix(MixStep::Part(_))));
+    entries_of(bundle).into_iter().filter(|(_, entry)| is_part(entry)).map(|(time, _)| time).collect()
 }

@@ -95,9 +95,8 @@ fn a_secret_vote_that_is_too_heavy_is_refused_in_shares() {
     chair.line("meetings open Owners").exits(0);
     chair.line("meetings check-in Owners 1 2").exits(0);
     let contest = json!({"title": "Paint", "method": "score", "max_score": 10, "options": [{"name": "Red"}, {"name": "Blue"}]});
-    let file = chair.path("paint.json");
-    std::fs::write(&file, json!({"title": "Paint", "contests": [contest]}).to_string()).unwrap();
-    let refused = chair.line(&format!("meetings ask Owners --file {}", file.display())).exits(3);
+    let file = chair.write("paint.json", json!({"title": "Paint", "contests": [contest]}).to_string());
+    let refused = chair.line(&format!("meetings ask Owners --file {file}")).exits(3);
     refused.says("have 5100.0001 votes, but this secret vote allows at most 1000:");
 }
 

@@ -53,8 +53,7 @@ fn a_motion_states_its_rule_and_is_carried_at_exactly_three_quarters_by_head() {
     }
     admin.close(&id);
 
-    let bundle = admin.path("amend.bundle").display().to_string();
-    admin.run(&["export", &id, "-o", &bundle]).exits(0);
+    let bundle = admin.export(&id);
     for command in [&["elections", "results", id.as_str()][..], &["verify", bundle.as_str()]] {
         let result = admin.run(command).exits(0).says("Ballots: 5\nAbstentions: 1").says("The motion is carried.");
         let result = result.says("Rule: At least three quarters of the votes cast").says("Majority needed: 3");
@@ -123,8 +122,7 @@ fn a_question_that_too_few_answered_is_withheld() {
     vote(1, "--contest 1:Ada --contest 2:Bob").exits(0);
     vote(4, "--choice Ada").exits(0);
     admin.close(&id);
-    let bundle = admin.path("meeting.bundle").display().to_string();
-    admin.run(&["export", &id, "-o", &bundle]).exits(0);
+    let bundle = admin.export(&id);
     for command in [&["elections", "results", id.as_str()][..], &["verify", bundle.as_str()]] {
         admin.run(command).exits(0).says("Ballots: 1\nThere is no result. So few voted");
     }

@@ -14,11 +14,12 @@ use voting_core::epoch::Genesis;
 use voting_core::seams::Ledger as _;
 use voting_core::{Canonical as _, PartitionId};
 
+use self::archive::Stored;
 use crate::support::deployment::{judged, person, voting};
 use crate::support::history::{acknowledged, finished, holds};
 use crate::support::network::Network;
 use crate::support::running::Running;
-use crate::support::server::PASSWORD;
+use crate::support::server::{PASSWORD, lose_store};
 use crate::support::stored::{released, unpack};
 use crate::support::{Person, nobody};
 
@@ -50,9 +51,7 @@ fn still_says(now: &Value, then: &Value, path: &str) {
 #[test]
 fn a_server_and_its_voters_go_on_from_the_first_version() {
     // Without any server.
-    let at_home = Person::at(AT);
-    let folder = at_home.path("stored");
-    unpack("1/server.tar.xz", &folder);
+    let Stored { operator: at_home, folder, .. } = Stored::unpack("1", "server");
     std::fs::rename(folder.join("alice"), at_home.state_dir()).unwrap();
     let receipts = at_home.json(&["receipt", "verify"]);
     assert_eq!(receipts.as_array().unwrap().len(), 3, "{receipts}");
@@ -190,9 +189,7 @@ fn serve<const N: usize>(operator: &Person, folder: &Path, names: [&str; N]) -> 
 
 #[test]
 fn a_server_of_ef10e48b_goes_on_with_its_chains_archives_and_trustees() {
-    let at_home = Person::at(AT);
-    let folder = at_home.path("stored");
-    unpack("ef10e48b/server.tar.xz", &folder);
+    let Stored { operator: at_home, folder, .. } = Stored::unpack("ef10e48b", "server");
     std::fs::rename(folder.join("alice"), at_home.state_dir()).unwrap();
     assert_eq!(at_home.json(&["receipt", "verify"]).as_array().unwrap().len(), 5);
 
@@ -226,9 +223,7 @@ fn a_backup_of_ef10e48b_brings_back_accounts_and_rolls() {
     let folder = operator.path("stored");
     unpack("ef10e48b/server.tar.xz", &folder);
     let (data, backup) = (folder.join("server/data"), released("ef10e48b/accounts.backup"));
-    for file in ["store.redb", "store.redb.identity"] {
-        std::fs::remove_file(data.join(file)).unwrap();
-    }
+    lose_store(&data);
     assert_eq!(operator.json(&["backup", "verify", &backup])["voters"], 21);
     operator.json(&["backup", "restore", &backup, "--data", data.to_str().unwrap(), "--yes"]);
     let (_server, [bob]) = serve(&operator, &folder, ["bob"]);

@@ -48,8 +48,7 @@ fn two_people_strike_a_voter_and_the_chair_decides_the_tie_that_is_left() {
     secretary.line("elections results Board").exits(0).says("1 ballot was taken out of the count: “Left in May”");
     assert_eq!(secretary.line("elections results Board --output json").exits(0).json()["struck"]["voters"], 1);
 
-    let bundle = secretary.path("board.bundle").display().to_string();
-    secretary.run(&["export", &id, "-o", &bundle]).exits(0);
+    let bundle = secretary.export(&id);
     let verified = secretary.run(&["verify", &bundle]).exits(0).says("2 on the roll, 1 struck from it");
     verified.says("1 ballot was taken out of the count: “Left in May”").says("who picked Bob to win: The chair");
 }
@@ -77,7 +76,6 @@ fn the_last_tie_of_a_ranked_count_asks_who_wins() {
         .line("elections decide-tie Board --winner Ada --decided-by Toss")
         .exits(0)
         .says("Ada wins, and Bob is excluded. This elects Ada.");
-    let bundle = secretary.path("board.bundle").display().to_string();
-    secretary.run(&["export", &id, "-o", &bundle]).exits(0);
+    let bundle = secretary.export(&id);
     secretary.run(&["verify", &bundle]).exits(0).says("who picked Bob to be excluded from the count: Toss");
 }

@@ -46,11 +46,7 @@ fn behind(network: &Deployment, gateway: usize, name: &str) -> Person {
 }
 
 fn ballots(admin: &Person, seed: usize, count: usize) -> String {
-    let (file, seed, count) = (admin.path("ward.blt").display().to_string(), seed.to_string(), count.to_string());
-    admin
-        .run(&["generate", "blt", "--seed", &seed, "--ballots", &count, "--candidates", "5", "--seats", "1", "-o", &file])
-        .exits(0);
-    file
+    admin.generate(&format!("--seed {seed} --ballots {count} --candidates 5 --seats 1"))
 }
 
 /// Replaces a process, and waits as the manual prescribes.

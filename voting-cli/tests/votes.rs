@@ -7,7 +7,7 @@ use voting_core::Canonical as _;
 use voting_core::ballot::{Selection, SignedBallot};
 use voting_core::election::RevoteRule;
 
-use crate::support::{Fault, Person, Stub};
+use crate::support::{Fault, Person, Stub, assert_owner_only};
 
 const ADA: [&str; 6] = ["vote", "Test election 1", "--choice", "Ada", "--output", "json"];
 const BOB: [&str; 6] = ["vote", "Test election 1", "--choice", "Bob", "--output", "json"];
@@ -43,8 +43,7 @@ fn a_vote_is_recorded_once_and_its_receipt_is_verified_offline() {
     assert_eq!((&proved[0]["ballot_checked"], &proved[0]["ballot_hash"]), (&Value::Bool(true), &vote["ballot_hash"]));
     person.run(&["receipt", "verify", "0000-0000"]).exits(2);
 
-    let path = person.path("e.bundle").display().to_string();
-    person.run(&["export", "Test election 1", "-o", &path]).exits(0);
+    let path = person.export("Test election 1");
     let verified = person.run(&["verify", &path]).exits(0);
     assert!(verified.stderr.contains(&format!("your ballot {code} is in the bundle")), "{verified:?}");
 }
@@ -233,8 +232,7 @@ fn the_voters_key_is_private_and_stays_here() {
     let person = Person::signed_in(&stub);
     person.run(&ADA).exits(0);
     let key = &person.files("key")[0];
-    #[cfg(unix)]
-    assert_eq!(std::os::unix::fs::MetadataExt::mode(&key.metadata().unwrap()) & 0o777, 0o600);
+    assert_owner_only(key);
     let secret = std::fs::read_to_string(key).unwrap();
     assert!(stub.state().puts.iter().all(|body| !String::from_utf8_lossy(body).contains(secret.trim())));
 

@@ -32,8 +32,7 @@ fn two_people_leave_somebody_out_of_the_count() {
     secretary.run(&["elections", "close", &id]).exits(0);
     let result = secretary.run(&["elections", "results", &id]).exits(0).stdout;
     assert!(told(&result), "{result}");
-    let bundle = secretary.path("board.bundle").display().to_string();
-    secretary.run(&["export", &id, "-o", &bundle]).exits(0);
+    let bundle = secretary.export(&id);
     let verified = secretary.run(&["verify", &bundle]).exits(0).stdout;
     assert!(told(&verified), "{verified}");
     let ballots = secretary.path("board.blt").display().to_string();
@@ -91,8 +90,7 @@ fn a_verifier_learns_who_left_a_closed_list() {
     chair.line("elections withdraw Council --agree 1").exits(0);
     secretary.line("elections close Council").exits(0);
 
-    let bundle = secretary.path("council.bundle").display().to_string();
-    secretary.run(&["export", &id, "-o", &bundle]).exits(0);
+    let bundle = secretary.export(&id);
     secretary.run(&["verify", &bundle]).exits(0).says("Bo was withdrawn from their list in question 1 at ").says(": Resigned");
     let shown = secretary.json(&["verify", &bundle]);
     let [left] = shown["list_withdrawals"].as_array().unwrap().as_slice() else { panic!("{shown}") };

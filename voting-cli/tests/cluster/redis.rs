@@ -67,8 +67,7 @@ fn a_secret_election_over_tls_survives_a_failover_to_a_lagging_replica() {
         ["\"Ada\"", "4", "2"],
         "{results}"
     );
-    let bundle = admin.path("election.bundle").display().to_string();
-    admin.run(&["export", "Treasurer", "-o", &bundle]).exits(0);
+    let bundle = admin.export("Treasurer");
     assert_eq!(admin.json(&["verify", &bundle])["secrecy"], "secret");
 
     // A new key goes to the new master, which has no replica.

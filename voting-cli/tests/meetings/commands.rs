@@ -136,8 +136,7 @@ fn a_meeting_goes_from_its_draft_to_a_verified_bundle() {
     admin.line("meetings check-out Spring 2").exits(0).says("absent");
     admin.line("meetings close Spring").exits(0).says("published");
 
-    let bundle = ann.person.path("spring.bundle").display().to_string();
-    ann.line(&format!("export Spring -o {bundle}")).exits(0);
+    let bundle = ann.person.export("Spring");
     let verified = ann.line(&format!("verify {bundle}")).exits(0).says("Every check holds.").says("follows").says("in the minutes");
     let verified = verified.says("Vote 5: Boat (by name, from the floor)").says("met: 5 members, 3 needed").says("voted early");
     let verified = verified.says("Withdrawn");
@@ -283,7 +282,6 @@ fn in_an_ordinary_election_a_member_who_votes_in_person_overrules_their_proxy() 
     admin.close(&id);
     let result = admin.json(&["elections", "results", &id]);
     assert_eq!((votes_for(&result, "Ada"), votes_for(&result, "Bob")), (json!(2), json!(1)));
-    let bundle = admin.path("bundle").display().to_string();
-    admin.line(&format!("export {id} -o {bundle}")).exits(0);
+    let bundle = admin.export(&id);
     admin.line(&format!("verify {bundle}")).exits(0).says("2 steps recorded, 1 signed by members. 1 step rests");
 }

@@ -34,8 +34,7 @@ fn a_meeting_goes_from_its_notice_through_an_adjournment_to_its_minutes_and_its_
     decide(&admin);
     write_the_minutes(&admin);
     copy(&admin);
-    let bundle = admin.path("spring.bundle").display().to_string();
-    admin.line(&format!("export Spring -o {bundle}")).exits(0);
+    let bundle = admin.export("Spring");
     let verified = admin.line(&format!("verify {bundle}")).exits(0).says("on the motion of vote 1 as amended");
     assert!(!verified.says("Decision on an amendment to: Boat").stdout.contains("from the floor"));
     let again = admin.line("meetings create --title Spring --quorum 2/3 --second-call-quorum 3/4").exits(0);
@@ -263,8 +262,7 @@ fn a_chair_is_told_what_the_rules_leave_out_and_an_auditor_what_stands_in_the_en
     admin.line("meetings cancel-vote Spring --reason Slip").exits(0).says("the earlier result of `Chair` stands. Elected: Bob.");
     admin.line("meetings decide Spring --title Chair --by hands --elected Ada").exits(0).says("have already voted on `Chair`");
     admin.line("meetings close Spring").exits(0);
-    let bundle = admin.path("spring.bundle").display().to_string();
-    admin.line(&format!("export Spring -o {bundle}")).exits(0);
+    let bundle = admin.export("Spring");
     let verified = admin.line(&format!("verify {bundle}")).exits(0);
     verified.says("After all rounds, Chair goes to Bob.\nThis is not the last round: see vote 4.");
 }

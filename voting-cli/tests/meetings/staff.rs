@@ -9,11 +9,8 @@ use crate::support::server::{PASSWORD, Server};
 fn the_door_checks_in_and_gets_no_links_and_a_teller_only_counts() {
     let server = Server::start("");
     let secretary = server.administrator("secretary@example.org");
-    let invite = ["people", "add", "dora@example.org", "--role", "organiser", "--config", server.config.to_str().unwrap()];
-    let invited = server.home.json(&invite);
-    let (_, token) = invited["link"].as_str().unwrap().split_once('#').unwrap();
     let dora = Person::at(&server.url);
-    dora.with_stdin(PASSWORD, &["login", "--link", &format!("{}/app/password#{token}", server.url)]).exits(0);
+    dora.with_stdin(PASSWORD, &["login", "--link", &server.invite("dora@example.org", "organiser")]).exits(0);
     spring(&secretary, "");
     secretary.line("meetings helpers Spring --add dora@example.org --duty door").exits(0).says("door only");
     secretary.line("meetings open Spring").exits(0);

@@ -53,9 +53,7 @@ impl Browser {
     #[track_caller]
     pub(crate) fn send(&self, line: &str, body: Option<Value>) -> Value {
         let body = body.map(|body| body.to_string()).unwrap_or_default();
-        let answer = self.session.request(line, &body);
-        assert!(answer.status < 300, "{line}: {answer:?}");
-        answer.json()
+        self.session.fetch(line, &body)
     }
 
     fn public_url(&self) -> String {

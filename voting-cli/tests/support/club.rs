@@ -8,7 +8,7 @@ use voting_cluster::testing::http::get;
 use super::bucket::{ACCESS_KEY, Bucket, PLACE};
 use super::server::{PASSWORD, SECRETARY, Server};
 use super::session::Session;
-use super::{Ended, Person, eventually, text};
+use super::{Ended, Person, numbered_roll, text};
 
 pub(crate) const MEMBERS: usize = 6;
 
@@ -40,14 +40,18 @@ impl Club {
         Self { secretary: server.administrator(SECRETARY), key: key["recovery_key"].as_str().unwrap().to_owned(), server }
     }
 
+    /// Starts a server that waits for its continuous copy in a folder.
+    pub(crate) fn with_copy_in(place: &Path) -> Self {
+        Self::start(&format!("to = '{}'\nwait = true\n", place.display()))
+    }
+
     pub(crate) fn ask(&self, line: &str) -> Value {
         Session::of(&self.server.url, SECRETARY, PASSWORD).ask(line)
     }
 
     pub(crate) fn draft(&self, title: &str, rules: &[&str]) -> String {
         let id = self.secretary.draft(title, rules);
-        let roll: String = (0..MEMBERS).map(|number| format!("member{number}@example.org\n")).collect();
-        self.secretary.with_stdin(&format!("email\n{roll}"), &["voters", "import", "-", "--election", &id]).exits(0);
+        self.secretary.with_stdin(&numbered_roll(MEMBERS), &["voters", "import", "-", "--election", &id]).exits(0);
         self.secretary.json(&["elections", "publish", &id]);
         id
     }
@@ -79,11 +83,7 @@ impl Club {
     pub(crate) fn copied(&self) {
         let now = voting_core::seams::Clock::now(&voting_cluster::clock::SystemClock::new());
         let office = voting_cluster::embedded::Identity::load(&self.server.config.with_file_name("data")).unwrap();
-        let session = Session::with_token(&self.server.url, &voting_gateway::office::token(&office.genesis, &office.officer, now));
-        eventually("the copy catches up", || {
-            let status = session.ask("GET /network/copy");
-            status["complete_at"].as_str().is_some_and(|at| at.parse::<voting_core::Timestamp>().unwrap() > now)
-        });
+        Session::with_token(&self.server.url, &voting_gateway::office::token(&office.genesis, &office.officer, now)).copied();
     }
 
     /// Kills the server, and deletes everything on its machine.

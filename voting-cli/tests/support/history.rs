@@ -4,7 +4,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
 use std::io::Read as _;
-use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
@@ -22,7 +21,7 @@ use voting_core::formats::blt::Blt;
 use voting_core::receipt::Receipt;
 use voting_core::state::Position;
 use voting_core::verify::{Options, verify};
-use voting_core::{BallotHash, Canonical as _, Height, PartitionId};
+use voting_core::{BallotHash, Canonical as _, Height, PartitionId, Timestamp};
 
 use super::running::Running;
 use super::{PATIENCE, Person};
@@ -121,8 +120,7 @@ fn agrees_with_the_file(result: &Value, file: &str) {
 /// Asserts that the bundle verifies and contains exactly the acknowledged ballots at their receipts' positions, and that freshly
 /// fetched receipts agree.
 fn stands_in_the_bundle((url, genesis_digest): (&str, &str), admin: &Person, result: &Value, receipts: &Receipts) {
-    let path = admin.path("ward.bundle").display().to_string();
-    admin.run(&["export", result["election"].as_str().unwrap(), "-o", &path]).exits(0);
+    let path = admin.export(result["election"].as_str().unwrap());
     admin.run(&["verify", &path, "--genesis", genesis_digest]).exits(0);
 
     let options = Options { ballots: receipts.keys().copied().collect(), ..Options::default() };
@@ -136,7 +134,12 @@ fn stands_in_the_bundle((url, genesis_digest): (&str, &str), admin: &Person, res
 
     let genesis = BundleReader::open(std::fs::File::open(&path).unwrap()).unwrap().opening().genesis.clone();
     assert_eq!(genesis.digest().to_string(), genesis_digest);
-    let ballots = ballots_of(Path::new(&path));
+    let mut ballots = BTreeMap::new();
+    for (_, entry) in entries_of(&path) {
+        if let Entry::Cast(signed) = entry {
+            ballots.insert(signed.hash(), signed);
+        }
+    }
     for (hash, position) in receipts {
         assert_eq!(proved(url, &genesis, &ballots[hash]), Some(*position), "{hash}");
     }
@@ -153,19 +156,18 @@ pub(crate) fn proved(url: &str, genesis: &Genesis, ballot: &SignedBallot) -> Opt
     Some(Position { height: recorded.height, index: recorded.index })
 }
 
-fn ballots_of(bundle: &Path) -> BTreeMap<BallotHash, SignedBallot> {
-    let mut reader = BundleReader::open(std::io::BufReader::new(std::fs::File::open(bundle).unwrap())).unwrap();
-    let mut ballots = BTreeMap::new();
+/// Returns the entries of a bundle's own election, each with the time of its block.
+pub(crate) fn entries_of(bundle: &str) -> Vec<(Timestamp, Entry)> {
+    let mut reader = BundleReader::open(std::io::BufReader::new(File::open(bundle).unwrap())).unwrap();
+    let mut entries = Vec::new();
     while let Some(block) = reader.next_block().unwrap() {
         for item in &block.items {
-            if let BundleItem::Own(bytes) = item
-                && let Entry::Cast(signed) = Entry::from_canonical(bytes.as_slice()).unwrap()
-            {
-                ballots.insert(signed.hash(), signed);
+            if let BundleItem::Own(bytes) = item {
+                entries.push((block.header.timestamp, Entry::from_canonical(bytes.as_slice()).unwrap()));
             }
         }
     }
-    ballots
+    entries
 }
 
 /// Asserts all invariants of a finished import. `noted` holds the receipts seen while it ran.

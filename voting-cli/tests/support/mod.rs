@@ -24,6 +24,7 @@ pub(crate) mod ws;
 use std::collections::VecDeque;
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::{TcpListener, TcpStream};
+use std::os::unix::fs::PermissionsExt as _;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::{Duration, Instant};
@@ -58,6 +59,18 @@ pub(crate) fn eventually(what: &str, mut holds: impl FnMut() -> bool) {
 
 pub(crate) fn text(path: &Path) -> &str {
     path.to_str().unwrap()
+}
+
+/// Asserts that only its owner can read and write a file.
+#[track_caller]
+pub(crate) fn assert_owner_only(file: &Path) {
+    assert_eq!(file.metadata().unwrap().permissions().mode() & 0o777, 0o600, "{}", file.display());
+}
+
+/// Returns a roll of this many voters, from `member-0@example.org` on.
+pub(crate) fn numbered_roll(voters: usize) -> String {
+    let lines: String = (0..voters).map(|number| format!("member-{number}@example.org\n")).collect();
+    format!("email\n{lines}")
 }
 
 /// Returns a folder and everything below it.
@@ -540,6 +553,22 @@ impl Person {
     pub(crate) fn publish_and_open(&self, election: &str) {
         self.run(&["elections", "publish", election]).exits(0);
         self.run(&["elections", "open", election]).exits(0);
+    }
+
+    /// Exports an election's bundle, and returns its path.
+    #[track_caller]
+    pub(crate) fn export(&self, election: &str) -> String {
+        let bundle = self.path(&format!("{election}.bundle")).display().to_string();
+        self.run(&["export", election, "-o", &bundle]).exits(0);
+        bundle
+    }
+
+    /// Writes invented ballots with these options of `voting generate blt`, and returns the file's path.
+    #[track_caller]
+    pub(crate) fn generate(&self, options: &str) -> String {
+        let file = self.path("ward.blt").display().to_string();
+        self.line(&format!("generate blt {options} -o {file}")).exits(0);
+        file
     }
 
     pub(crate) fn command(&self) -> Command {

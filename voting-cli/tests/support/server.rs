@@ -1,6 +1,6 @@
 //! The server of an organisation, in a process of its own.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use serde_json::{Value, json};
 use voting_cluster::local::free_ports;
@@ -18,6 +18,13 @@ pub(crate) fn set_password(url: &str, link: &str) -> (u16, Value) {
     let token = link.trim().split_once("/app/password#").unwrap().1;
     let answer = request(url, "POST /auth/password", &[], &json!({"token": token, "password": PASSWORD}).to_string()).unwrap();
     (answer.status, answer.json())
+}
+
+/// Deletes the accounts and rolls in a data folder.
+pub(crate) fn lose_store(data: &Path) {
+    for name in ["store.redb", "store.redb.identity"] {
+        std::fs::remove_file(data.join(name)).unwrap();
+    }
 }
 
 /// A server that is set up as in production, and killed on drop.
@@ -66,14 +73,14 @@ impl Server {
     }
 
     /// Like [`Self::while_down`], but stops the process gracefully.
-    pub(crate) fn while_stopped(self, work: impl FnOnce(&std::path::Path)) -> Self {
+    pub(crate) fn while_stopped(self, work: impl FnOnce(&Path)) -> Self {
         let (url, config) = (self.url.clone(), self.config.clone());
         let home = self.stop();
         work(&config.with_file_name("data"));
         Self { url, ..Self::of(home, config) }
     }
 
-    fn run(home: &Person, config: &std::path::Path) -> Running {
+    fn run(home: &Person, config: &Path) -> Running {
         let mut running = Running::start(home, &["serve", "--config", config.to_str().unwrap(), "--output", "json"]);
         running.started();
         running
@@ -85,7 +92,7 @@ impl Server {
     }
 
     /// Kills the process, calls `work` with its data folder, and starts another.
-    pub(crate) fn while_down(self, work: impl FnOnce(&std::path::Path)) -> Self {
+    pub(crate) fn while_down(self, work: impl FnOnce(&Path)) -> Self {
         let Self { url, config, home, running } = self;
         drop(running);
         work(&config.with_file_name("data"));
@@ -93,11 +100,16 @@ impl Server {
         Self { url, config, home, running }
     }
 
-    /// Creates the first administrator with `--config`, and signs them in.
+    /// Adds an account with `--config`, and returns the link that sets its password.
+    pub(crate) fn invite(&self, email: &str, role: &str) -> String {
+        let invited = self.home.json(&["people", "add", email, "--role", role, "--config", self.config.to_str().unwrap()]);
+        let (_, token) = invited["link"].as_str().unwrap().split_once('#').unwrap();
+        format!("{}/app/password#{token}", self.url)
+    }
+
+    /// Creates an administrator, and signs them in.
     pub(crate) fn administrator(&self, email: &str) -> Person {
-        let add = ["people", "add", email, "--role", "admin", "--config", self.config.to_str().unwrap()];
-        let told = self.home.run(&add).exits(0).stdout;
-        assert_eq!(set_password(&self.url, told.lines().last().unwrap()).0, 200);
+        assert_eq!(set_password(&self.url, &self.invite(email, "admin")).0, 200);
         Person::signed_in_at(&self.url, email, PASSWORD)
     }
 }
