@@ -4,7 +4,6 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use std::time::Duration;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -14,11 +13,11 @@ use voting_core::codec::Canonical as _;
 use voting_core::entry::{Act, PaperMark, PaperStep};
 use voting_core::seams::{Condition, KeyClass, Op};
 use voting_gateway::backup::{self, Metadata};
-use voting_gateway::mail::{Letter, Post, PostError, Postman as _, Security, SmtpPostman, SmtpSettings};
+use voting_gateway::mail::{Letter, PostError, Postman as _, Security, SmtpPostman, SmtpSettings};
 use voting_gateway::testing::smtp::{MailServer, ReceivedMail, Treatment};
 
-use crate::support::mailing::until;
-use crate::support::{Gateway, expect_status, key_of, marks, roomy};
+use crate::support::mailing::{members, posting, prompt_post, received, until};
+use crate::support::{Gateway, asking, expect_status, key_of, marks, roomy};
 
 fn letter(address: &str) -> Letter {
     Letter {
@@ -119,21 +118,6 @@ async fn nothing_is_sent_where_it_is_not_secret_or_not_welcome() {
     assert!(server.taken().is_empty() && clear.taken().is_empty());
 }
 
-/// Returns a mail configuration for this server, with short retry delays.
-fn post(server: &MailServer) -> Post {
-    let mut post = Post::new(
-        Some("https://vote.example.org".to_owned()),
-        Some(Arc::new(SmtpPostman::new(&server.settings()).unwrap())),
-        60_000,
-    );
-    post.retry_after = Duration::from_millis(50);
-    post
-}
-
-async fn posting(server: &MailServer) -> Gateway {
-    Gateway::with_post(roomy(), post(server), |_| {}).await
-}
-
 /// An open election with these voters, besides alice and bob.
 async fn open(gateway: &Gateway, admin: &str, voters: &[&str]) -> String {
     let id = gateway.draft(admin, |new| new["title"] = "Board <2027>".into()).await;
@@ -154,6 +138,13 @@ async fn done(gateway: &Gateway, admin: &str, path: &str) -> Value {
     until("the mailing ends", look).await
 }
 
+/// Sends an election's first mailing, and returns its counts when it is done.
+async fn send(gateway: &Gateway, admin: &str, id: &str, kind: &str) -> Value {
+    let mailings = format!("/elections/{id}/mailings");
+    expect_status(201, gateway.post(&mailings, Some(admin), json!({"kind": kind})).await);
+    done(gateway, admin, &format!("{mailings}/1")).await["mailing"]["counts"].take()
+}
+
 fn recipients(taken: &[ReceivedMail]) -> BTreeMap<&str, usize> {
     taken.iter().fold(BTreeMap::new(), |mut all, mail| {
         *all.entry(mail.to.as_str()).or_default() += 1;
@@ -164,8 +155,7 @@ fn recipients(taken: &[ReceivedMail]) -> BTreeMap<&str, usize> {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn everybody_gets_their_link_once_and_the_page_says_who_did_not() {
     let server = MailServer::with(Security::Starttls, rule);
-    let gateway = posting(&server).await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = posting(&server).await;
     let id = open(&gateway, &admin, &["gone@example.org", "busy@example.org"]).await;
     let mailings = format!("/elections/{id}/mailings");
     let (status, mailing) = gateway.post(&mailings, Some(&admin), json!({"kind": "invitation"})).await;
@@ -219,12 +209,10 @@ async fn a_refused_address_that_works_after_all_is_in_reach_again() {
         "new@example.org" if before == 0 => Treatment::Refuse,
         _ => Treatment::Take,
     });
-    let gateway = posting(&server).await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = posting(&server).await;
     let id = open(&gateway, &admin, &["new@example.org"]).await;
     let mailings = format!("/elections/{id}/mailings");
-    gateway.post(&mailings, Some(&admin), json!({"kind": "invitation"})).await;
-    done(&gateway, &admin, &format!("{mailings}/1")).await;
+    send(&gateway, &admin, &id, "invitation").await;
     assert_eq!(gateway.get(&mailings, Some(&admin)).await.1["unreached"], 1);
     gateway.post(&format!("{mailings}/1/again"), Some(&admin), json!({"refused": true})).await;
     let counts = done(&gateway, &admin, &format!("{mailings}/1")).await["mailing"]["counts"].clone();
@@ -236,28 +224,21 @@ async fn a_refused_address_that_works_after_all_is_in_reach_again() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn reminders_reach_those_who_have_not_voted_and_a_vote_is_confirmed_without_its_choice() {
     let server = MailServer::start();
-    let gateway = posting(&server).await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = posting(&server).await;
     let id = open(&gateway, &admin, &[]).await;
     let mailings = format!("/elections/{id}/mailings");
     let settings = json!({"recorded": true, "language": "de"});
     expect_status(200, gateway.ask(reqwest::Method::PUT, &mailings, Some(&admin), Some(settings)).await);
 
-    let alice = gateway.login("alice").await;
-    gateway.certify(&id, &alice, &key_of(1)).await;
-    let receipt = expect_status(201, gateway.vote(&id, &key_of(1), 1, marks(&[0])).await);
-    let server = Arc::new(server);
-    let waiting = Arc::clone(&server);
-    let taken = tokio::task::spawn_blocking(move || waiting.wait_for(1)).await.unwrap();
+    let receipt = gateway.vote_as(&id, "alice", &key_of(1), marks(&[0])).await;
+    let taken = received(&server, 1).await;
     let text = taken[0].data.replace("=\r\n", "");
     assert_eq!(taken[0].to, "alice@example.com");
     assert!(text.contains("Ihre Stimme ist eingegangen") && text.contains(receipt["code"].as_str().unwrap()), "{text}");
     assert!(!text.contains("Ada"), "{text}");
 
-    expect_status(201, gateway.post(&mailings, Some(&admin), json!({"kind": "reminder"})).await);
-    let page = done(&gateway, &admin, &format!("{mailings}/1")).await;
-    let counts = &page["mailing"]["counts"];
-    assert_eq!((&counts["sent"], &counts["voted"]), (&json!(1), &json!(1)), "{page}");
+    let counts = send(&gateway, &admin, &id, "reminder").await;
+    assert_eq!((&counts["sent"], &counts["voted"]), (&json!(1), &json!(1)), "{counts}");
     assert_eq!(recipients(&server.taken()), BTreeMap::from([("alice@example.com", 1), ("bob@example.com", 1)]));
     gateway.stop().await;
 }
@@ -265,17 +246,14 @@ async fn reminders_reach_those_who_have_not_voted_and_a_vote_is_confirmed_withou
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn no_reminder_goes_to_somebody_who_has_voted_on_paper() {
     let server = MailServer::start();
-    let gateway = posting(&server).await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = posting(&server).await;
     let id = gateway.open(&admin, |new| new["paper"] = json!("paper-wins")).await;
     let (alice, key) = (gateway.login("alice").await, json!({"key": key_of(1).public()}));
     let (_, certified) = gateway.post(&format!("/elections/{id}/key"), Some(&alice), key).await;
     let mark = PaperMark { pseudonym: certified["pseudonym"].as_str().unwrap().parse().unwrap(), entitlement: 1 };
     gateway.act(id.parse().unwrap(), Act::Paper(PaperStep::Mark { voters: vec![mark] })).await;
 
-    let mailings = format!("/elections/{id}/mailings");
-    assert_eq!(gateway.post(&mailings, Some(&admin), json!({"kind": "reminder"})).await.0, 201);
-    assert_eq!(done(&gateway, &admin, &format!("{mailings}/1")).await["mailing"]["counts"]["voted"], 1);
+    assert_eq!(send(&gateway, &admin, &id, "reminder").await["voted"], 1);
     assert_eq!(recipients(&server.taken()), BTreeMap::from([("bob@example.com", 1)]));
     gateway.stop().await;
 }
@@ -283,15 +261,10 @@ async fn no_reminder_goes_to_somebody_who_has_voted_on_paper() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn no_reminder_goes_to_somebody_who_may_answer_no_question() {
     let server = MailServer::start();
-    let gateway = posting(&server).await;
-    let admin = gateway.login("admin").await;
-    let without_alice = |new: &mut Value| {
-        new.as_object_mut().unwrap().remove("candidates");
-        new["contests"] = json!([{"title": "Amend", "motion": true, "audience": {"except": ["alice@example.com"]}}]);
-    };
-    let mailings = format!("/elections/{}/mailings", gateway.open(&admin, without_alice).await);
-    assert_eq!(gateway.post(&mailings, Some(&admin), json!({"kind": "reminder"})).await.0, 201);
-    assert_eq!(done(&gateway, &admin, &format!("{mailings}/1")).await["mailing"]["counts"]["others"], 1);
+    let (gateway, admin) = posting(&server).await;
+    let without_alice = json!([{"title": "Amend", "motion": true, "audience": {"except": ["alice@example.com"]}}]);
+    let id = gateway.open(&admin, asking(without_alice)).await;
+    assert_eq!(send(&gateway, &admin, &id, "reminder").await["others"], 1);
     assert_eq!(recipients(&server.taken()), BTreeMap::from([("bob@example.com", 1)]));
     gateway.stop().await;
 }
@@ -304,17 +277,13 @@ fn is_appointment(mail: &ReceivedMail) -> bool {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_holder_who_has_voted_is_reminded_of_their_proxies() {
     let server = MailServer::start();
-    let gateway = posting(&server).await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = posting(&server).await;
     let id = gateway.open(&admin, |new| new["proxies"] = json!({"most_held": 1})).await;
     let proxy = json!({"member": "bob@example.com", "holder": "alice@example.com"});
     assert_eq!(gateway.post(&format!("/elections/{id}/proxies"), Some(&admin), proxy).await.0, 200);
-    gateway.certify(&id, &gateway.login("alice").await, &key_of(1)).await;
-    assert_eq!(gateway.vote(&id, &key_of(1), 1, marks(&[0])).await.0, 201);
+    gateway.vote_as(&id, "alice", &key_of(1), marks(&[0])).await;
 
-    let mailings = format!("/elections/{id}/mailings");
-    assert_eq!(gateway.post(&mailings, Some(&admin), json!({"kind": "reminder"})).await.0, 201);
-    assert_eq!(done(&gateway, &admin, &format!("{mailings}/1")).await["mailing"]["counts"]["sent"], 2);
+    assert_eq!(send(&gateway, &admin, &id, "reminder").await["sent"], 2);
     for mail in server.taken().into_iter().filter(|mail| !is_appointment(mail)) {
         let is_for_holder = mail.to == "alice@example.com";
         let text = mail.data.replace("=\r\n", "");
@@ -326,9 +295,8 @@ async fn a_holder_who_has_voted_is_reminded_of_their_proxies() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_ballot_by_proxy_stops_reminders_but_only_ones_own_is_confirmed() {
-    let server = Arc::new(MailServer::start());
-    let gateway = posting(&server).await;
-    let admin = gateway.login("admin").await;
+    let server = MailServer::start();
+    let (gateway, admin) = posting(&server).await;
     let id = gateway.open(&admin, |new| new["proxies"] = json!({"most_held": 1})).await;
     let (mailings, settings) = (format!("/elections/{id}/mailings"), json!({"recorded": true, "language": "en"}));
     assert_eq!(gateway.ask(reqwest::Method::PUT, &mailings, Some(&admin), Some(settings)).await.0, 200);
@@ -338,20 +306,15 @@ async fn a_ballot_by_proxy_stops_reminders_but_only_ones_own_is_confirmed() {
         gateway.certify(&id, &gateway.login(name).await, &key_of(key)).await;
     }
     let cast = async |key, sequence| gateway.vote(&id, &key_of(key), sequence, marks(&[0])).await.1;
-    let received = async |count| {
-        let server = Arc::clone(&server);
-        tokio::task::spawn_blocking(move || server.wait_for(count)).await.unwrap()
-    };
-    assert!(is_appointment(&received(1).await[0]), "holders are told in an ordinary election too");
+    assert!(is_appointment(&received(&server, 1).await[0]), "holders are told in an ordinary election too");
     cast(1, proxy_sequence(1, 1)).await;
     cast(1, 1).await;
-    received(2).await;
-    assert_eq!(gateway.post(&mailings, Some(&admin), json!({"kind": "reminder"})).await.0, 201);
-    assert_eq!(done(&gateway, &admin, &format!("{mailings}/1")).await["mailing"]["counts"]["voted"], 2);
+    received(&server, 2).await;
+    assert_eq!(send(&gateway, &admin, &id, "reminder").await["voted"], 2);
     assert_eq!(recipients(&server.taken()), BTreeMap::from([("alice@example.com", 2)]));
 
     let receipt = cast(2, 1).await;
-    let mail = received(3).await.remove(2);
+    let mail = received(&server, 3).await.remove(2);
     assert_eq!(mail.to, "bob@example.com");
     assert!(mail.data.replace("=\r\n", "").contains(receipt["code"].as_str().unwrap()), "{}", mail.data);
     gateway.stop().await;
@@ -359,12 +322,7 @@ async fn a_ballot_by_proxy_stops_reminders_but_only_ones_own_is_confirmed() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn organisers_see_their_words_before_anybody_else_does() {
-    let gateway = Gateway::with_post_on(
-        roomy(),
-        |_| {},
-        |backend| Post::to_outbox("http://localhost".to_owned(), Arc::clone(&backend.store), Arc::clone(&backend.clock)),
-    )
-    .await;
+    let gateway = Gateway::with_outbox(|_| {}).await;
     let admin = gateway.login("admin").await;
     let id = open(&gateway, &admin, &[]).await;
     let mailings = format!("/elections/{id}/mailings");
@@ -398,12 +356,10 @@ async fn organisers_see_their_words_before_anybody_else_does() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn after_a_restore_it_is_known_who_had_which_mail() {
     let server = MailServer::start();
-    let gateway = posting(&server).await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = posting(&server).await;
     let id = open(&gateway, &admin, &[]).await;
     let mailings = format!("/elections/{id}/mailings");
-    gateway.post(&mailings, Some(&admin), json!({"kind": "invitation"})).await;
-    done(&gateway, &admin, &format!("{mailings}/1")).await;
+    send(&gateway, &admin, &id, "invitation").await;
     let later = gateway.post(&mailings, Some(&admin), json!({"kind": "reminder", "hours_before_end": 1})).await;
     assert_eq!((later.0, &later.1["state"]), (201, &json!("planned")), "{}", later.1);
 
@@ -459,14 +415,13 @@ async fn whose_mail_comes_back_is_out_of_reach() {
     for part in ["new", "cur"] {
         std::fs::create_dir_all(folder.join(part)).unwrap();
     }
-    let mut post = post(&server);
+    let mut post = prompt_post(&server);
     post.bounces = Some(folder.clone());
     let gateway = Gateway::with_post(roomy(), post, |_| {}).await;
     let admin = gateway.login("admin").await;
     let id = open(&gateway, &admin, &[]).await;
     let mailings = format!("/elections/{id}/mailings");
-    gateway.post(&mailings, Some(&admin), json!({"kind": "invitation"})).await;
-    done(&gateway, &admin, &format!("{mailings}/1")).await;
+    send(&gateway, &admin, &id, "invitation").await;
 
     let taken = server.taken();
     let forged = bounce(&taken[0]).replace(&format!("{id}.1."), &format!("{id}.2."));
@@ -492,17 +447,16 @@ async fn whose_mail_comes_back_is_out_of_reach() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn of_several_senders_one_sends() {
     let server = Arc::new(MailServer::start());
-    let gateway = posting(&server).await;
-    let second = gateway.another_with_post(post(&server), |_| {}).await;
-    let admin = gateway.login("admin").await;
-    let voters: Vec<String> = (0..200).map(|number| format!("member-{number}@example.org")).collect();
+    let (gateway, admin) = posting(&server).await;
+    let second = gateway.another_with_post(prompt_post(&server), |_| {}).await;
+    let voters = members(200);
     let id = open(&gateway, &admin, &voters.iter().map(String::as_str).collect::<Vec<_>>()).await;
     let mailings = format!("/elections/{id}/mailings");
     gateway.post(&mailings, Some(&admin), json!({"kind": "invitation"})).await;
     let waiting = Arc::clone(&server);
     tokio::task::spawn_blocking(move || waiting.wait_for(50)).await.unwrap();
     // A third sender starts, as if the first one's lease had ended. It takes over, and the first backs off.
-    let third = gateway.another_with_post(post(&server), |_| {}).await;
+    let third = gateway.another_with_post(prompt_post(&server), |_| {}).await;
     let page = done(&gateway, &admin, &format!("{mailings}/1")).await;
     assert_eq!(page["mailing"]["counts"]["sent"], 202, "{page}");
     let taken = server.taken();

@@ -1,23 +1,19 @@
 //! What mails and letters say: the organisation's name and logo, each voter's language, the result, and postal addresses.
 
-use std::time::Duration;
-
 use futures_util::future::try_join_all;
 use mail_parser::{Message, MessageParser, MimeHeaders as _};
 use reqwest::Method;
 use serde_json::{Value, json};
 use voting_api::{FiguresModel, NewElection, NewMeeting, NewSealing, PaperVoters};
-use voting_client::office::Election;
 use voting_client::{Choice, Draft, Question, Voter};
 use voting_core::count::RequiredMajority;
 use voting_core::election::{Precedence, Timing};
 use voting_gateway::Role;
-use voting_gateway::mail::MailAccountSettings;
 use voting_gateway::testing::smtp::MailServer;
 
 use crate::organisers::someone;
-use crate::support::mailing::{Club, members, post, until};
-use crate::support::{Gateway, key_of, marks, roomy};
+use crate::support::mailing::{Club, members, posting, until};
+use crate::support::{expect_status, key_of, marks};
 
 const FAMILIES: &str = "Member number,Name,Email,Language
 1,<b>Ann</b> Lee,lee@example.org,
@@ -27,11 +23,9 @@ const FAMILIES: &str = "Member number,Name,Email,Language
 ";
 
 async fn club(server: &MailServer, list: &'static str, change: impl FnOnce(&mut Value)) -> Club {
-    let gateway = Gateway::with_post(roomy(), post(server, &MailAccountSettings::default(), Duration::from_secs(1)), |_| {}).await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = posting(server).await;
     let election = format!("/elections/{}", gateway.draft(&admin, change).await);
-    let upload = gateway.http.post(gateway.url(&format!("{election}/voters"))).bearer_auth(&admin);
-    assert_eq!(upload.header("content-type", "text/csv").body(list).send().await.unwrap().status(), 200);
+    expect_status(200, gateway.post_csv(&format!("{election}/voters"), &admin, list).await);
     let club = Club { gateway, admin, election };
     club.post(&format!("{}/publish", club.election), json!({})).await;
     club
@@ -132,8 +126,7 @@ async fn the_result_is_in_its_mail_once_it_is_published() {
     let (id, gateway) = (club.election.trim_start_matches("/elections/"), &club.gateway);
     let step = async |step: &str, body: Value| club.post(&format!("{}/{step}", club.election), body).await;
     step("open", json!({})).await;
-    gateway.certify(id, &gateway.login("alice").await, &key_of(1)).await;
-    assert_eq!(gateway.vote(id, &key_of(1), 1, [marks(&[0]), marks(&[1])].concat()).await.0, 201);
+    gateway.vote_as(id, "alice", &key_of(1), [marks(&[0]), marks(&[1])].concat()).await;
     let preview = step("mailings/preview", json!({"kind": "result"})).await;
     assert!(!preview.to_string().contains("Ada"), "{preview}");
 
@@ -155,14 +148,6 @@ async fn the_result_is_in_its_mail_once_it_is_published() {
     club.gateway.stop().await;
 }
 
-/// Returns the first voters of an open election or meeting, in the order of their addresses.
-async fn voters_of(gateway: &Gateway, roll: &Election, count: usize) -> Vec<Voter> {
-    let phones = gateway.client();
-    let mut links = roll.invitations().await.unwrap();
-    links.sort_by(|one, other| one.label.cmp(&other.label));
-    try_join_all(links.iter().take(count).map(|link| phones.with_link(link))).await.unwrap()
-}
-
 /// Sends the result, and returns the text of one mail.
 async fn result_mail(club: &Club, server: &MailServer) -> String {
     mailed(club, server, json!({"kind": "result"})).await[0].body_text(0).unwrap().replace("\r\n", "\n")
@@ -171,13 +156,12 @@ async fn result_mail(club: &Club, server: &MailServer) -> String {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_meetings_result_mail_leaves_out_a_held_vote_and_a_lot_that_decided_nothing() {
     let server = MailServer::start();
-    let gateway = Gateway::with_post(roomy(), post(&server, &MailAccountSettings::default(), Duration::from_secs(1)), |_| {}).await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = posting(&server).await;
     let new = NewMeeting { title: "Autumn".into(), ..NewMeeting::default() };
     let meeting = gateway.office(admin.clone()).create_meeting(&new).await.unwrap();
     meeting.roll().enrol(members(4)).await.unwrap();
     meeting.open().await.unwrap();
-    let voters = voters_of(&gateway, &meeting.roll(), 4).await;
+    let voters = gateway.voters(&meeting.roll(), 4).await;
     try_join_all(voters.iter().map(Voter::check_in)).await.unwrap();
     let hold = async |question: Question, choices: &[&str]| {
         let vote = meeting.ask(question).await.unwrap();
@@ -208,8 +192,7 @@ async fn a_meetings_result_mail_leaves_out_a_held_vote_and_a_lot_that_decided_no
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_result_mail_says_that_paper_was_counted_alone() {
     let server = MailServer::start();
-    let gateway = Gateway::with_post(roomy(), post(&server, &MailAccountSettings::default(), Duration::from_secs(1)), |_| {}).await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = posting(&server).await;
     let question = |title: &str| Question::choose_one(title, ["Yes", "No"]);
     let sealing = Some(NewSealing { min_ballots: Some(3), ..NewSealing::server_alone() });
     let timing = Some(Timing::Officer.into());
@@ -221,7 +204,7 @@ async fn the_result_mail_says_that_paper_was_counted_alone() {
     addresses.sort();
     ann.enrol(addresses.clone()).await.unwrap();
     ann.open().await.unwrap();
-    for voter in voters_of(&gateway, &ann, 2).await {
+    for voter in gateway.voters(&ann, 2).await {
         voter.cast(vec![Choice::one("No"), Choice::one("No")]).await.unwrap();
     }
     ann.mark_paper(&PaperVoters::with_labels(addresses.into_iter().skip(2))).await.unwrap();

@@ -4,12 +4,11 @@ use std::time::Duration;
 
 use reqwest::Method;
 use serde_json::{Value, json};
-use voting_core::codec::Canonical as _;
 use voting_core::seams::KeyClass;
-use voting_gateway::backup::{self, Metadata};
 use voting_gateway::mail::{MailAccountSettings, OAuthSettings, Post, SmtpPostman, SmtpSettings};
 use voting_gateway::testing::smtp::MailServer;
 
+use crate::support::backup::{Backup, lose};
 use crate::support::dovecot::Dovecot;
 use crate::support::mail_provider::{Brand, CLIENT_SECRET, MailProvider, USER};
 use crate::support::mailing::{Club, PUBLIC_URL, answer, members, post, until};
@@ -148,16 +147,11 @@ async fn microsofts_rotated_tokens_are_kept_and_come_back_with_a_restore() {
     }
     assert!(provider.account.lock().refreshes >= 3);
 
-    let (store, genesis) = (&club.gateway.state.backend().store, &club.gateway.state.backend().genesis);
-    let created_at = "2026-05-01T08:00:00Z".parse().unwrap();
-    let about = Metadata { network: genesis.network.clone(), genesis: genesis.digest(), created_at, height: None };
-    let file = provider.smtp.folder().join("a.backup");
-    backup::create(store.as_ref(), &about, [], &file, false).await.unwrap();
+    let backend = club.gateway.state.backend();
+    let backup = Backup::of(backend).await;
     club.ask(Method::DELETE, "/mail/setup", None).await;
-    for (key, _) in store.list("mail", KeyClass::Account, "", None, 100).await.unwrap() {
-        store.delete(key, voting_core::seams::Condition::Any).await.unwrap();
-    }
-    backup::restore(store.as_ref(), &file, genesis.digest(), backup::Options::default()).await.unwrap();
+    lose(backend.store.as_ref(), "mail").await;
+    backup.restore(backend.store.as_ref()).await;
     assert_eq!(test_elsewhere(&club).await.get("send_error"), None);
     assert_eq!(club.get("/mail/status").await["quota"], json!({"per_day": 10_000, "used": 4}));
     club.gateway.stop().await;

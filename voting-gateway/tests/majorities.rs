@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::support::{Gateway, expect_status, key_of, marks};
+use crate::support::{Gateway, asking, expect_status, key_of, marks};
 
 const YES: &[u16] = &[0];
 const NO: &[u16] = &[1];
@@ -14,12 +14,7 @@ const WEIGHTS: [u64; 3] = [70, 20, 10];
 async fn decided(gateway: &Gateway, admin: &str, rules: Value, votes: &[(usize, &[u16])]) -> (String, Value) {
     let mut contest = json!({"title": "Shall we move?", "method": "plurality", "options": [{"name": "Yes"}, {"name": "No"}]});
     contest.as_object_mut().unwrap().extend(rules.as_object().unwrap().clone());
-    let id = gateway
-        .draft(admin, |new| {
-            new.as_object_mut().unwrap().remove("candidates");
-            new["contests"] = json!([contest]);
-        })
-        .await;
+    let id = gateway.draft(admin, asking(json!([contest]))).await;
     let path = format!("/elections/{id}");
     let seat =
         |(at, weight): (usize, &u64)| json!({"label": format!("share-{at}"), "key": key_of(at as u64).public(), "weight": weight});
@@ -87,12 +82,7 @@ async fn options_stand_as_listed_unless_an_order_drawn_is_asked_for() {
         if let Some(order) = asked {
             contest["order"] = json!(order);
         }
-        let id = gateway
-            .draft(&admin, |new| {
-                new.as_object_mut().unwrap().remove("candidates");
-                new["contests"] = json!([contest]);
-            })
-            .await;
+        let id = gateway.draft(&admin, asking(json!([contest]))).await;
         let (_, election) = gateway.get(&format!("/elections/{id}"), Some(&admin)).await;
         let contest = &election["contests"][0];
         assert_eq!((&contest["order"], &contest["thresholds"]["majority"]), (&json!(told), &json!("simple")), "{election}");

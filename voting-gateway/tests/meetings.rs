@@ -1,5 +1,7 @@
 //! Meetings and their votes, from the draft to the record. `attendance.rs` tests who may vote in them.
 
+pub(crate) mod hall;
+
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -18,40 +20,21 @@ use voting_core::entry::{Entry, TrusteeAct};
 use voting_core::ranking::Ranking;
 use voting_core::verify::{Options, verify};
 use voting_gateway::backup::{self, Rebuild, Source};
-use voting_gateway::mail::MailAccountSettings;
 use voting_gateway::testing::smtp::MailServer;
 use voting_gateway::{Backend, Config, GatewayState, Limits, Role};
 
+use self::hall::{Hall, MEMBERS, id_of, ok};
 use crate::minutes::{assert_has, pdf_text};
 use crate::organisers::someone;
-use crate::support::mailing::{post, until};
+use crate::support::mailing::{posting, until};
 use crate::support::{Gateway, key_of, marks, roomy};
 
-/// The members. Each has the key with their index.
-const MEMBERS: [&str; 3] = ["alice", "bob", "carol"];
 const TRUSTEE: u64 = 900;
-
-/// A meeting that Olga, an organiser, has set up.
-struct Hall {
-    gateway: Gateway,
-    chair: String,
-    id: String,
-}
-
-#[track_caller]
-fn ok((status, body): (u16, Value)) -> Value {
-    assert!(matches!(status, 200 | 201 | 204), "{status}: {body}");
-    body
-}
 
 #[track_caller]
 fn code((status, body): (u16, Value)) -> String {
     assert!((400..500).contains(&status), "{status}: {body}");
     body["code"].as_str().unwrap().to_owned()
-}
-
-fn id_of(model: &Value) -> String {
-    model["id"].as_str().unwrap().to_owned()
 }
 
 fn motion(title: &str) -> Value {
@@ -70,21 +53,13 @@ fn limited(title: &str, audience: Value) -> Value {
     contests
 }
 
+/// Sets up a meeting that Olga, an organiser, chairs.
+async fn draft(gateway: Gateway, new: Value) -> Hall {
+    let chair = someone(&gateway, "olga", Role::Organiser).await;
+    Hall::draft(gateway, chair, &MEMBERS, new).await
+}
+
 impl Hall {
-    async fn draft(gateway: Gateway, mut new: Value) -> Self {
-        let chair = someone(&gateway, "olga", Role::Organiser).await;
-        new["title"] = "Annual meeting".into();
-        let id = id_of(&ok(gateway.post("/meetings", Some(&chair), new).await));
-        let hall = Self { gateway, chair, id };
-        let voters = MEMBERS.map(|name| json!({"email": format!("{name}@example.com"), "name": name}));
-        ok(hall.office(&hall.id, "voters", json!({"voters": voters})).await);
-        hall
-    }
-
-    async fn post(&self, route: &str, body: Value) -> (u16, Value) {
-        self.gateway.post(&format!("/meetings/{}/{route}", self.id), Some(&self.chair), body).await
-    }
-
     async fn put(&self, route: &str, body: Value) -> (u16, Value) {
         self.gateway.ask(Method::PUT, &format!("/meetings/{}{route}", self.id), Some(&self.chair), Some(body)).await
     }
@@ -92,10 +67,6 @@ impl Hall {
     /// Returns the names of the meeting's audiences on the ledger.
     fn audiences(&self) -> Vec<String> {
         self.gateway.election(&self.id).terms().audiences().to_vec()
-    }
-
-    async fn step(&self, route: &str) -> Value {
-        ok(self.post(route, json!({})).await)
     }
 
     async fn office(&self, id: &str, route: &str, body: Value) -> (u16, Value) {
@@ -110,39 +81,12 @@ impl Hall {
         ok(self.public(&format!("/meetings/{}{query}", self.id)).await)
     }
 
-    async fn certify_all(&self) {
-        for (number, name) in (0..).zip(MEMBERS) {
-            self.gateway.certify(&self.id, &self.gateway.login(name).await, &key_of(number)).await;
-        }
-    }
-
-    async fn check_in(&self, name: &str) {
-        ok(self.post("check-in", json!({"label": format!("{name}@example.com")})).await);
-    }
-
     async fn open_with_everybody(&self) {
         self.step("open").await;
         self.certify_all().await;
         for name in MEMBERS {
             self.check_in(name).await;
         }
-    }
-
-    async fn ask(&self, vote: Value) -> String {
-        id_of(&ok(self.post("votes", vote).await))
-    }
-
-    async fn cast(&self, vote: &str, member: u64, option: u16) {
-        self.cast_selections(vote, member, marks(&[option])).await;
-    }
-
-    async fn cast_selections(&self, vote: &str, member: u64, selections: Vec<Selection>) {
-        let key = key_of(member);
-        let ballot = match self.gateway.election(vote).sealer() {
-            Some(sealer) => sealer.seal(key.public(), 1, &selections, &mut HashRng::new(&member.to_le_bytes())).unwrap().cast(&key),
-            None => self.gateway.ballot(vote, &key, 1, selections).await,
-        };
-        ok(self.gateway.cast(vote, &ballot).await);
     }
 
     /// Closes a vote, and returns the votes of each option and whether the first has won. So few vote in secret here that the
@@ -168,6 +112,11 @@ impl Hall {
         }
     }
 
+    async fn assert_verifies(&self, id: &str) {
+        let report = verify(self.bundle(id).await.bytes().await.unwrap().as_ref(), &Options::default());
+        assert!(report.failure.is_none(), "{:?}", report.failure);
+    }
+
     async fn bundle(&self, id: &str) -> reqwest::Response {
         self.gateway.send(Method::GET, &format!("/elections/{id}/bundle"), None, None).await
     }
@@ -175,7 +124,7 @@ impl Hall {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_meeting_runs_from_its_agenda_to_a_record_that_verifies() {
-    let hall = Hall::draft(Gateway::start().await, json!({"quorum": {"members": 2}})).await;
+    let hall = draft(Gateway::start().await, json!({"quorum": {"members": 2}})).await;
     let accounts = hall.ask(json!({"contests": motion("Accounts"), "secret": false, "when": "later"})).await;
     let candidates = json!([{"name": "Ada"}, {"name": "Grace"}, {"name": "Alan"}]);
     let contests = json!([{"title": "Treasurer", "method": "plurality", "majority": "simple", "options": candidates}]);
@@ -193,14 +142,14 @@ async fn a_meeting_runs_from_its_agenda_to_a_record_that_verifies() {
     assert_eq!(ok(hall.public("/elections").await), json!([]));
     assert_eq!(ok(hall.public("/meetings").await)["meetings"][0]["votes"][1]["secret"], true);
     hall.certify_all().await;
-    assert_eq!(ok(hall.post(&format!("votes/{accounts}/open"), json!({"ahead": true})).await)["ahead"], true);
+    assert_eq!(hall.post(&format!("votes/{accounts}/open"), json!({"ahead": true})).await["ahead"], true);
     hall.cast(&accounts, 2, 0).await;
     assert_eq!(code(hall.public(&format!("/elections/{accounts}/results")).await), "results_hidden");
     assert_eq!(hall.bundle(&hall.id).await.status(), 403, "it would show Carol's vote");
 
     hall.step("open").await;
     hall.check_in("alice").await;
-    let (status, refused) = hall.post(&format!("votes/{accounts}/open"), json!({})).await;
+    let (status, refused) = hall.try_post(&format!("votes/{accounts}/open"), json!({})).await;
     assert!(status == 409 && refused["detail"].as_str().unwrap().contains("it needs 2 members"), "{refused}");
     hall.check_in("bob").await;
     let called = hall.step(&format!("votes/{accounts}/open")).await;
@@ -208,8 +157,8 @@ async fn a_meeting_runs_from_its_agenda_to_a_record_that_verifies() {
         (&called["prepared"], &called["present"]["voters"], &called["entitled"]["voters"]),
         (&json!(true), &json!(2), &json!(3))
     );
-    assert_eq!(code(hall.post(&format!("votes/{treasurer}/open"), json!({})).await), "vote_in_progress");
-    assert_eq!(code(hall.post("close", json!({})).await), "vote_in_progress");
+    assert_eq!(code(hall.try_post(&format!("votes/{treasurer}/open"), json!({})).await), "vote_in_progress");
+    assert_eq!(code(hall.try_post("close", json!({})).await), "vote_in_progress");
     hall.cast(&accounts, 0, 0).await;
     hall.cast(&accounts, 1, 1).await;
     let names = format!("/meetings/{}/votes/{accounts}/names", hall.id);
@@ -227,7 +176,7 @@ async fn a_meeting_runs_from_its_agenda_to_a_record_that_verifies() {
     hall.cast(&treasurer, 1, 1).await;
     assert_eq!(hall.close(&treasurer).await, (vec![1, 1, 0], false));
     let (repeat, top_two) = (format!("votes/{treasurer}/repeat"), json!({"keep": "top-two"}));
-    let (one, other) = tokio::join!(hall.post(&repeat, top_two.clone()), hall.post(&repeat, top_two));
+    let (one, other) = tokio::join!(hall.try_post(&repeat, top_two.clone()), hall.try_post(&repeat, top_two));
     let (run_off, same) = (ok(one), ok(other));
     assert_eq!(
         (&run_off["id"], &run_off["title"], &run_off["follows"]),
@@ -257,7 +206,7 @@ async fn a_meeting_runs_from_its_agenda_to_a_record_that_verifies() {
     let floor = hall.ask(json!({"contests": motion("Adjourn")})).await;
     let empty = hall.step(&format!("votes/{floor}/close")).await;
     assert_eq!((&empty["phase"], &empty["prepared"]), (&json!("cancelled"), &json!(false)));
-    let again = id_of(&ok(hall.post(&format!("votes/{floor}/repeat"), json!({"keep": "all"})).await));
+    let again = id_of(&hall.post(&format!("votes/{floor}/repeat"), json!({"keep": "all"})).await);
     hall.cast(&again, 0, 0).await;
     assert_eq!(hall.close(&again).await, (vec![1, 0], false));
 
@@ -267,18 +216,16 @@ async fn a_meeting_runs_from_its_agenda_to_a_record_that_verifies() {
         (&json!("published"), &json!(again), &json!("published"))
     );
     assert_eq!(hall.gateway.election(&unused).phase(), Phase::Cancelled);
-    assert_eq!(hall.post("open", json!({})).await.1["detail"], "the meeting is over");
-    let bundle = hall.bundle(&run_off).await;
-    assert!(bundle.headers()["content-disposition"].to_str().unwrap().contains(&hall.id));
-    let report = verify(bundle.bytes().await.unwrap().as_ref(), &Options::default());
-    assert!(report.failure.is_none(), "{:?}", report.failure);
+    assert_eq!(hall.try_post("open", json!({})).await.1["detail"], "the meeting is over");
+    assert!(hall.bundle(&run_off).await.headers()["content-disposition"].to_str().unwrap().contains(&hall.id));
+    hall.assert_verifies(&run_off).await;
     hall.gateway.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_vote_that_waits_for_trustees_is_published_after_them_and_then_its_meeting() {
     let trustees = json!({"min_ballots": 2, "trustees": [{"name": "Tess", "key": key_of(TRUSTEE).public()}]});
-    let hall = Hall::draft(Gateway::start().await, json!({"trustees": trustees})).await;
+    let hall = draft(Gateway::start().await, json!({"trustees": trustees})).await;
     let (path, tess) = (format!("/elections/{}/trustees/mail", hall.id), json!({"name": "Tess", "email": "tess@example.org"}));
     ok(hall.gateway.ask(Method::PUT, &path, Some(&hall.chair), Some(json!({"trustees": [tess]}))).await);
     assert_eq!(hall.step("announce").await["phase"], "ready");
@@ -306,7 +253,7 @@ async fn a_vote_that_waits_for_trustees_is_published_after_them_and_then_its_mee
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_hall_behind_one_address_waits_for_the_question_but_not_for_each_arrival() {
     let limits = Limits { connections_per_address: 8, ..roomy().limits };
-    let hall = Hall::draft(Gateway::with(Config { limits, ..roomy() }, |_| {}).await, json!({"secrecy": "open"})).await;
+    let hall = draft(Gateway::with(Config { limits, ..roomy() }, |_| {}).await, json!({"secrecy": "open"})).await;
     let height = hall.step("open").await["height"].clone();
     // The chair's page comes first, and its connection stays open.
     hall.shown("").await;
@@ -333,16 +280,16 @@ async fn a_hall_behind_one_address_waits_for_the_question_but_not_for_each_arriv
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_vote_has_the_team_of_its_meeting_and_refuses_what_belongs_to_that() {
-    let hall = Hall::draft(Gateway::start().await, json!({"secrecy": "open"})).await;
+    let hall = draft(Gateway::start().await, json!({"secrecy": "open"})).await;
     hall.step("open").await;
-    assert_eq!(code(hall.post("votes", json!({"contests": motion("Early")})).await), "empty_roll");
+    assert_eq!(code(hall.try_post("votes", json!({"contests": motion("Early")})).await), "empty_roll");
     hall.check_in("alice").await;
     for (vote, field) in [
         (json!({"contests": []}), "contests"),
         (json!({"contests": motion("Secret"), "secret": true}), "secret"),
         (json!({"contests": discharge("bob")}), "contests[0].audience"),
     ] {
-        assert_eq!(hall.post("votes", vote).await.1["field"], field);
+        assert_eq!(hall.try_post("votes", vote).await.1["field"], field);
     }
 
     let ask = async || {
@@ -378,7 +325,7 @@ async fn a_vote_has_the_team_of_its_meeting_and_refuses_what_belongs_to_that() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_draft_can_be_replaced_and_deleted_with_its_agenda() {
-    let hall = Hall::draft(Gateway::start().await, json!({})).await;
+    let hall = draft(Gateway::start().await, json!({})).await;
     let (vote, path) = (hall.ask(json!({"contests": motion("Accounts"), "when": "later"})).await, format!("/meetings/{}", hall.id));
     let new = json!({"title": "Spring meeting", "proxies": {"most_held": 2}});
     let replaced = ok(hall.gateway.ask(Method::PUT, &path, Some(&hall.chair), Some(new)).await);
@@ -393,9 +340,9 @@ async fn a_draft_can_be_replaced_and_deleted_with_its_agenda() {
 async fn a_meeting_has_the_audiences_that_it_declares_or_that_its_agenda_needs() {
     const DERIVED: &str = "All voters, with exceptions";
     let guests = json!({"name": "Guests", "except": ["alice@example.com"]});
-    let hall = Hall::draft(Gateway::start().await, json!({"audiences": [guests]})).await;
+    let hall = draft(Gateway::start().await, json!({"audiences": [guests]})).await;
     let later = |contests: Value| json!({"contests": contests, "when": "later"});
-    assert_eq!(code(hall.post("votes", later(discharge("nobody"))).await), "exception_not_on_roll");
+    assert_eq!(code(hall.try_post("votes", later(discharge("nobody"))).await), "exception_not_on_roll");
     let (vote, dropped) = (hall.ask(later(discharge("bob"))).await, hall.ask(later(discharge("carol"))).await);
     assert_eq!(hall.audiences(), ["Guests", DERIVED, &format!("{DERIVED} (2)")]);
     ok(hall.put("", json!({"title": "Spring meeting"})).await);
@@ -407,13 +354,13 @@ async fn a_meeting_has_the_audiences_that_it_declares_or_that_its_agenda_needs()
     ok(hall.put(&format!("/votes/{vote}"), json!({"contests": discharge("alice")})).await);
     let of_vote = ok(hall.gateway.get(&format!("/elections/{vote}/audiences"), Some(&hall.chair)).await);
     assert_eq!((&of_vote["contests"][0]["except"], &of_vote["contests"][0]["voters"]), (&json!(["alice@example.com"]), &json!(2)));
-    ok(hall.post(&format!("votes/{dropped}/cancel"), json!({"reason": "Withdrawn"})).await);
+    hall.post(&format!("votes/{dropped}/cancel"), json!({"reason": "Withdrawn"})).await;
 
     hall.open_with_everybody().await;
     assert_eq!(hall.audiences(), [DERIVED]);
     assert_eq!(code(hall.put("/audiences", json!({"audiences": [guests]})).await), "wrong_phase");
     for contests in [discharge("bob"), limited("Boat", json!({"name": "Guests"}))] {
-        let (_, refused) = hall.post("votes", json!({"contests": contests})).await;
+        let (_, refused) = hall.try_post("votes", json!({"contests": contests})).await;
         assert!(refused["detail"].as_str().unwrap().contains(&format!("has only `{DERIVED}`")), "{refused}");
     }
     let called = hall.step(&format!("votes/{vote}/open")).await;
@@ -430,7 +377,7 @@ async fn a_meeting_has_the_audiences_that_it_declares_or_that_its_agenda_needs()
 async fn a_member_who_is_left_out_is_no_part_of_the_majority_nor_of_the_run_off() {
     let audiences =
         ["alice", "carol"].map(|name| json!({"name": format!("Not {name}"), "except": [format!("{name}@example.com")]}));
-    let hall = Hall::draft(Gateway::start().await, json!({"audiences": audiences})).await;
+    let hall = draft(Gateway::start().await, json!({"audiences": audiences})).await;
     hall.open_with_everybody().await;
     let (candidates, audience) = (json!([{"name": "Ada"}, {"name": "Grace"}, {"name": "Alan"}]), json!({"name": "Not carol"}));
     let contest =
@@ -442,9 +389,9 @@ async fn a_member_who_is_left_out_is_no_part_of_the_majority_nor_of_the_run_off(
     hall.cast(&vote, 0, 0).await;
     hall.cast(&vote, 1, 1).await;
     assert_eq!(hall.close(&vote).await, (vec![1, 1, 0], false));
-    let run_off = ok(hall.post(&format!("votes/{vote}/repeat"), json!({"keep": "top-two"})).await);
+    let run_off = hall.post(&format!("votes/{vote}/repeat"), json!({"keep": "top-two"})).await;
     assert_eq!((&run_off["audience"], &run_off["entitled"]["voters"]), (&audience["name"], &json!(2)));
-    ok(hall.post(&format!("votes/{}/cancel", id_of(&run_off)), json!({"reason": "Postponed"})).await);
+    hall.post(&format!("votes/{}/cancel", id_of(&run_off)), json!({"reason": "Postponed"})).await;
 
     // Two of the three who are present would be less than three quarters.
     let mut contests = limited("Discharge", audience);
@@ -454,14 +401,13 @@ async fn a_member_who_is_left_out_is_no_part_of_the_majority_nor_of_the_run_off(
     hall.cast(&secret, 1, 0).await;
     assert_eq!(hall.close(&secret).await, (vec![2, 0], true));
     hall.step("close").await;
-    let report = verify(hall.bundle(&hall.id).await.bytes().await.unwrap().as_ref(), &Options::default());
-    assert!(report.failure.is_none(), "{:?}", report.failure);
+    hall.assert_verifies(&hall.id).await;
     hall.gateway.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_vote_can_be_replaced_in_its_place_until_it_opens() {
-    let hall = Hall::draft(Gateway::start().await, json!({})).await;
+    let hall = draft(Gateway::start().await, json!({})).await;
     let vote = hall.ask(json!({"contests": motion("Acounts"), "when": "later"})).await;
     hall.ask(json!({"contests": motion("Adjourn"), "when": "later"})).await;
     hall.step("announce").await;
@@ -481,8 +427,7 @@ async fn a_vote_can_be_replaced_in_its_place_until_it_opens() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_invitation_names_the_meeting_and_its_start() {
     let server = MailServer::start();
-    let post = post(&server, &MailAccountSettings::default(), Duration::from_secs(300));
-    let hall = Hall::draft(Gateway::with_post(roomy(), post, |_| {}).await, json!({"starts_at": "2099-05-04T17:00:00Z"})).await;
+    let hall = draft(posting(&server).await.0, json!({"starts_at": "2099-05-04T17:00:00Z"})).await;
     hall.step("announce").await;
     ok(hall.office(&hall.id, "mailings", json!({"kind": "invitation"})).await);
     let invitation = async || server.taken().into_iter().find(|mail| mail.to.contains("carol"));
@@ -516,7 +461,7 @@ async fn a_secret_ranking_is_counted_after_a_restore_in_the_middle_of_it() {
         source = Some(Source::attach(&mut backend));
         GatewayState::new(backend, roomy())
     };
-    let hall = Hall::draft(Gateway::on_network(on(&lost), state).await, json!({})).await;
+    let hall = draft(Gateway::on_network(on(&lost), state).await, json!({})).await;
     hall.open_with_everybody().await;
     hall.ask(json!({"contests": motion("Adjourn"), "when": "later"})).await;
     let contest = json!({"title": "Chair", "method": "instant-runoff", "options": [{"name": "Ada"}, {"name": "Grace"}]});
@@ -534,13 +479,12 @@ async fn a_secret_ranking_is_counted_after_a_restore_in_the_middle_of_it() {
     rebuild.finish(&store, backup::Options::default(), None).await.unwrap();
     drop(store);
     let gateway = Gateway::without_accounts(on(&restored), |backend| GatewayState::new(backend, roomy())).await;
-    let hall = Hall { chair: someone(&gateway, "olga", Role::Organiser).await, gateway, id };
+    let hall = Hall { chair: someone(&gateway, "olga", Role::Organiser).await, gateway, id, members: &MEMBERS };
     assert_eq!(hall.gateway.election(&vote).restores().len(), 1);
     hall.cast_selections(&vote, 1, ada_first()).await;
     assert_eq!(hall.close(&vote).await, (vec![2, 0], true));
     assert_eq!(hall.step("close").await["phase"], "published");
-    let report = verify(hall.bundle(&hall.id).await.bytes().await.unwrap().as_ref(), &Options::default());
-    assert!(report.failure.is_none(), "{:?}", report.failure);
+    hall.assert_verifies(&hall.id).await;
     hall.gateway.stop().await;
 }
 

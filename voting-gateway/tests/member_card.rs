@@ -1,26 +1,22 @@
 //! A member's card, what an organiser does from it, and how a member gets all their links again.
 
-use std::time::Duration;
-
 use reqwest::Method;
 use serde_json::{Value, json};
 use voting_api::{CardEventKind, CardLink, CardVoter, MemberDetails, RollAddition, RollSource};
 use voting_client::office::{Election, MemberImport};
 use voting_gateway::Role;
-use voting_gateway::mail::MailAccountSettings;
-use voting_gateway::testing::smtp::{MailServer, ReceivedMail};
+use voting_gateway::testing::smtp::MailServer;
 
 use crate::members_only::announce_hidden;
 use crate::organisers::{audit_log, someone};
-use crate::support::mailing::{Club, answer, post, until};
+use crate::support::mailing::{Club, answer, prompt_post, received, until};
 use crate::support::{Gateway, expect_status, key_of};
 
 const MEMBERS: &str = "Member no;Name;E-mail\n1;Ann Lee;alice@example.com\n2;Ben Ott;\n";
 
 /// Starts a club with an open election, whose only voter is known by Ann's address and has had her invitation.
 async fn invited(server: &MailServer) -> (Club, Election) {
-    let post = post(server, &MailAccountSettings::default(), Duration::from_millis(50));
-    let club = Club::open(post, &["alice@example.com".to_owned()]).await;
+    let club = Club::open(prompt_post(server), &["alice@example.com".to_owned()]).await;
     club.done(&club.send("invitation").await).await;
     let election = club.gateway.office(&club.admin).election(club.election.trim_start_matches("/elections/").parse().unwrap());
     (club, election)
@@ -40,10 +36,6 @@ fn kinds(voter: &CardVoter) -> Vec<CardEventKind> {
     voter.history.iter().map(|event| event.kind).collect()
 }
 
-async fn mails(server: &MailServer, count: usize) -> Vec<ReceivedMail> {
-    until("the mails arrive", async || Some(server.taken()).filter(|mails| mails.len() >= count)).await
-}
-
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_card_says_what_was_sent_and_who_has_seen_the_code() {
     use CardEventKind::{CodeShown, Invitation, LetterPrinted, LinkReplaced, LinkSent};
@@ -57,7 +49,7 @@ async fn the_card_says_what_was_sent_and_who_has_seen_the_code() {
 
     election.mail_link(&ann.label).await.unwrap();
     assert_eq!(kinds(&mailed(&election, "1", "sent").await), [LinkSent, Invitation]);
-    assert_eq!(club.bounce(&answer("standard-report", &mails(&server, 2).await[1])).await, 1);
+    assert_eq!(club.bounce(&answer("standard-report", &received(&server, 2).await[1])).await, 1);
     let bounced = mailed(&election, "1", "refused").await;
     assert!(bounced.undeliverable.is_some() && bounced.history[0].reason == bounced.undeliverable);
     election.mail_link(&ann.label).await.unwrap();
@@ -112,7 +104,7 @@ async fn a_missing_member_is_invited_as_soon_as_a_second_person_agrees() {
         second.agree_to_late_voters(1).await.unwrap();
     }
     assert_eq!(kinds(&mailed(&election, "3", "sent").await), [CardEventKind::LinkSent]);
-    assert_eq!(mails(&server, 2).await[1].to, "cleo@example.org");
+    assert_eq!(received(&server, 2).await[1].to, "cleo@example.org");
     club.gateway.stop().await;
 }
 
@@ -145,7 +137,7 @@ async fn one_address_gets_all_its_links_and_nobody_learns_of_them() {
     let ask = async |email: &str| club.gateway.post("/auth/lost-code", None, json!({"email": email})).await;
     assert_eq!(ask("stranger@example.org").await, (204, Value::Null));
     assert_eq!(ask("Alice@example.com").await, (204, Value::Null));
-    let again = mails(&server, before + 2).await.split_off(before);
+    let again = received(&server, before + 2).await.split_off(before);
     assert!(again.iter().all(|mail| mail.to == "alice@example.com"));
     let office = club.gateway.office(&club.admin);
     for (election, last) in [

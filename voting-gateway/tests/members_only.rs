@@ -1,7 +1,6 @@
 //! Members-only elections: what outsiders cannot see, and members still can. `roles.rs` tries every API operation on one.
 
 use std::sync::Arc;
-use std::time::Duration;
 
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -10,12 +9,11 @@ use voting_cluster::store::MemoryStore;
 use voting_core::ElectionId;
 use voting_core::seams::{Condition, KeyClass, Store};
 use voting_gateway::Role;
-use voting_gateway::mail::MailAccountSettings;
 use voting_gateway::testing::smtp::MailServer;
 
 use crate::organisers::someone;
-use crate::support::mailing::{post, until};
-use crate::support::{Another, Gateway, expect_status, key_of, live, marks, roomy};
+use crate::support::mailing::{posting, until};
+use crate::support::{Another, Gateway, asking, expect_status, key_of, live, marks};
 
 const TITLE: &str = "Expel the treasurer";
 const OPTION: &str = "Zebulon Quill";
@@ -95,12 +93,10 @@ async fn the_board_the_files_and_the_ballot_box_are_for_members() {
     let upload = gateway.http.post(gateway.url("/files?kind=statement")).bearer_auth(&admin);
     let upload = upload.header("content-type", "application/octet-stream").body(OPTION);
     let file: Value = upload.send().await.unwrap().json().await.unwrap();
-    let with_statement = |new: &mut Value| {
-        new.as_object_mut().unwrap().remove("candidates");
-        let (options, presentations) =
-            (json!([{"name": OPTION}, {"name": "Ada"}]), json!([{"option": 0, "statement": file["sha256"]}]));
-        new["contests"] = json!([{"title": TITLE, "method": "plurality", "options": options, "presentations": presentations}]);
-    };
+    let options = json!([{"name": OPTION}, {"name": "Ada"}]);
+    let presentations = json!([{"option": 0, "statement": file["sha256"]}]);
+    let with_statement =
+        asking(json!([{"title": TITLE, "method": "plurality", "options": options, "presentations": presentations}]));
     let id = announce_hidden(&gateway, &admin, with_statement).await;
     gateway.ok(Method::POST, &format!("/elections/{id}/open"), &admin, json!({})).await;
     gateway.certify(&id, &alice, &key_of(1)).await;
@@ -279,8 +275,7 @@ async fn trustees_voters_and_observers_do_their_part_with_the_client() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_result_mail_has_a_link_that_works_and_a_run_off_stays_hidden() {
     let server = MailServer::start();
-    let gateway = Gateway::with_post(roomy(), post(&server, &MailAccountSettings::default(), Duration::from_secs(1)), |_| {}).await;
-    let (admin, alice) = (gateway.login("admin").await, gateway.login("alice").await);
+    let (gateway, admin) = posting(&server).await;
     let needing_a_majority = |new: &mut Value| {
         new.as_object_mut().unwrap().remove("candidates");
         let options = json!([{"name": OPTION}, {"name": "Ada"}, {"name": "Alan"}]);
@@ -291,10 +286,8 @@ async fn the_result_mail_has_a_link_that_works_and_a_run_off_stays_hidden() {
     let pass = hide(&gateway, &admin, &id).await;
     gateway.ok(Method::POST, &format!("/elections/{id}/voters"), &admin, json!({"voters": [{"email": "bob@example.com"}]})).await;
     gateway.publish_and_open(&admin, &id).await;
-    for (option, voter) in [(0, alice), (1, gateway.login("bob").await)] {
-        let key = key_of(u64::from(option));
-        gateway.certify(&id, &voter, &key).await;
-        assert_eq!(gateway.vote(&id, &key, 1, marks(&[option])).await.0, 201);
+    for (option, name) in [(0, "alice"), (1, "bob")] {
+        gateway.vote_as(&id, name, &key_of(u64::from(option)), marks(&[option])).await;
     }
     gateway.ok(Method::POST, &format!("/elections/{id}/close"), &admin, json!({})).await;
 

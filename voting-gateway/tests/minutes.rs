@@ -4,13 +4,12 @@ use std::process::Command;
 
 use reqwest::Method;
 use serde_json::json;
-use voting_api::RollSource;
 use voting_core::ballot::Selection;
 use voting_core::ranking::Ranking;
 
 use crate::own_rules::{Synod, open_ballots, options};
-use crate::own_rules_mixed::{Session, path_of, post};
-use crate::support::{Gateway, key_of};
+use crate::own_rules_mixed::{Session, post};
+use crate::support::{Gateway, asking, key_of};
 
 /// Downloads a PDF, and returns its text with single spaces.
 pub(crate) async fn pdf_text(gateway: &Gateway, path: &str, token: Option<&str>) -> String {
@@ -25,6 +24,14 @@ pub(crate) fn text_of_pdf(pdf: &[u8]) -> String {
     let output =
         Command::new("pdftotext").arg("-layout").arg(file.path()).arg("-").output().expect("pdftotext, from poppler-utils");
     String::from_utf8_lossy(&output.stdout).split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+#[track_caller]
+pub(crate) fn assert_in_order(text: &str, phrases: &[&str]) {
+    let mut rest = text;
+    for phrase in phrases {
+        rest = rest.split_once(phrase).unwrap_or_else(|| panic!("“{phrase}” is missing, or too early:\n{text}")).1;
+    }
 }
 
 #[track_caller]
@@ -43,12 +50,7 @@ async fn a_counted_election_has_minutes_with_its_certified_figures() {
         {"title": "Treasurer", "method": "schulze", "options": options},
         {"title": "Statutes", "motion": true},
     ]);
-    let id = gateway
-        .open(&admin, |new| {
-            new.as_object_mut().unwrap().remove("candidates");
-            new["contests"] = contests;
-        })
-        .await;
+    let id = gateway.open(&admin, asking(contests)).await;
     let (path, mut token) = (format!("/elections/{id}/minutes.pdf"), String::new());
     for (number, name) in (1..).zip(["alice", "bob"]) {
         token = gateway.login(name).await;
@@ -81,17 +83,10 @@ async fn a_counted_election_has_minutes_with_its_certified_figures() {
 async fn a_tie_between_lists_is_in_the_result_and_the_minutes() {
     let (gateway, admin) = Gateway::with_admin().await;
     let contests = json!([{"title": "Council", "method": "dhondt", "seats": 2, "options": [{"name": "Red"}, {"name": "Blue"}]}]);
-    let id = gateway
-        .open(&admin, |new| {
-            new.as_object_mut().unwrap().remove("candidates");
-            new["contests"] = contests;
-        })
-        .await;
+    let id = gateway.open(&admin, asking(contests)).await;
     // Bob has two votes, so Blue's second average equals Red's first.
     for (list, name) in (0..).zip(["alice", "bob"]) {
-        let key = key_of(list + 1);
-        gateway.certify(&id, &gateway.login(name).await, &key).await;
-        assert_eq!(gateway.vote(&id, &key, 1, vec![Selection::Marks(vec![list as u16])]).await.0, 201);
+        gateway.vote_as(&id, name, &key_of(list + 1), vec![Selection::Marks(vec![list as u16])]).await;
     }
     assert_eq!(gateway.post(&format!("/elections/{id}/close"), Some(&admin), json!({})).await.1["phase"], "published");
     let contest = &gateway.get(&format!("/elections/{id}/results"), None).await.1["contests"][0];
@@ -135,14 +130,12 @@ async fn an_amendment_is_minuted_against_the_corrected_wording() {
 async fn somebody_who_has_withdrawn_has_no_pairwise_figures() {
     let synod = Synod::start().await;
     let contests = json!([{"title": "Chair", "method": "ranked-pairs", "options": options(&["Ada", "Bob", "Cyd"])}]);
-    let draft = post(&synod, "/elections", open_ballots(&contests)).await;
-    let election = synod.office.election(draft["id"].as_str().unwrap().parse().unwrap());
-    election.fill_roll(&RollSource::members([])).await.unwrap();
-    election.open().await.unwrap();
+    let election = synod.open(open_ballots(&contests)).await;
+    let path = format!("/elections/{}", election.id());
     synod.vote(&election, [vec![Selection::Ranking(Ranking::strict([1, 0, 2]))]]).await;
-    synod.withdraw_first(&path_of(&draft)).await;
+    synod.withdraw_first(&path).await;
     synod.close(&election).await;
-    let minutes = pdf_text(&synod.gateway, &format!("{}/minutes.pdf", path_of(&draft)), Some(&synod.admin)).await;
+    let minutes = pdf_text(&synod.gateway, &format!("{path}/minutes.pdf"), Some(&synod.admin)).await;
     assert!(minutes.contains("– 1 –") && minutes.contains("– – –"), "{minutes}");
     synod.gateway.stop().await;
 }

@@ -7,7 +7,7 @@ use crate::members_only::announce_hidden;
 use crate::minutes::{assert_has, pdf_text};
 use crate::support::mailing::until;
 use crate::support::site::text;
-use crate::support::{Gateway, key_of, marks};
+use crate::support::{Gateway, asking, key_of, marks};
 
 const ALICE: &str = "alice@example.com";
 const BOB: &str = "bob@example.com";
@@ -238,11 +238,7 @@ async fn a_group_with_exceptions_goes_to_a_replacement_and_must_be_chosen_again_
     let desk = Desk::start().await;
     let options = json!([{"name": "Ada"}, {"name": "Grace"}]);
     let contest = json!({"title": "Chair", "method": "plurality", "options": options, "audience": {"except": [BOB]}});
-    let with_group = |new: &mut Value| {
-        new.as_object_mut().unwrap().remove("candidates");
-        new["contests"] = json!([contest]);
-    };
-    let old = desk.gateway.announce(&desk.admin, with_group).await;
+    let old = desk.gateway.announce(&desk.admin, asking(json!([contest]))).await;
     let new = text(&desk.post(&old, "/replacement", json!({"reason": "Too soon.", "stop": true})).await["id"]);
     let copied = desk.get(&new, "/audiences").await["contests"][0].clone();
     assert_eq!((&copied["except"], &copied["voters"]), (&json!([BOB]), &json!(1)));

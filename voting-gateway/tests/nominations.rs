@@ -12,14 +12,13 @@ use voting_api::{
 };
 use voting_client::office::{Election, MemberImport};
 use voting_client::{Choice, Client, Draft, Nominations, Office, Question};
-use voting_core::Canonical as _;
 use voting_core::count::bylaws::{Bylaws, Limit};
-use voting_core::seams::{Clock as _, Condition, KeyClass, ManualClock};
+use voting_core::seams::{Clock as _, KeyClass, ManualClock};
 use voting_core::testing::key;
 use voting_gateway::Backend;
-use voting_gateway::backup::{self, Metadata, Options};
 
 use crate::derived::names;
+use crate::support::backup::{Backup, lose};
 use crate::support::mailing::until;
 use crate::support::{Gateway, PATIENCE};
 
@@ -474,15 +473,12 @@ async fn a_backup_restores_the_record_and_erasures_remove_it() {
     office.close_early().await.unwrap();
     let record = office.record().await.unwrap();
 
-    let (backend, folder) = (club.gateway.state.backend(), tempfile::tempdir().unwrap());
-    let (store, file, genesis) = (backend.store.as_ref(), folder.path().join("backup"), backend.genesis.digest());
+    let backend = club.gateway.state.backend();
+    let store = backend.store.as_ref();
     let stored = async || store.list("nominations", KeyClass::Account, "", None, 10).await.unwrap();
-    let metadata = Metadata { network: backend.genesis.network.clone(), genesis, created_at: backend.clock.now(), height: None };
-    backup::create(store, &metadata, [], &file, false).await.unwrap();
-    for (key, _) in stored().await {
-        store.delete(key, Condition::Any).await.unwrap();
-    }
-    backup::restore(store, &file, genesis, Options { overwrite: false, dry_run: false }).await.unwrap();
+    let backup = Backup::of(backend).await;
+    lose(store, "nominations").await;
+    backup.restore(store).await;
     assert_eq!(office.record().await.unwrap(), record);
 
     let exported = async |member: &str| club.office.members().export_full(member).await.unwrap().nominations;

@@ -69,9 +69,7 @@ async fn a_draft_is_seen_by_those_who_run_it() {
     let mut live = Client::hello(another.address, Some(&oskar), json!({})).await;
     assert_eq!(live.follow("elections").await["data"], json!({"elections": []}));
     let helpers = async |names: &[&str]| {
-        let (status, team) =
-            gateway.ask(Method::PUT, &format!("{path}/helpers"), Some(&olga), Some(json!({"helpers": names}))).await;
-        (status, team)
+        gateway.ask(Method::PUT, &format!("{path}/helpers"), Some(&olga), Some(json!({"helpers": names}))).await
     };
     assert_eq!(helpers(&["alice@example.com"]).await.1["code"], "not_an_organiser");
     assert_eq!(helpers(&["nobody@example.com"]).await.1["code"], "not_an_organiser");

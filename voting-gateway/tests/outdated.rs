@@ -3,7 +3,6 @@
 //! The members' numbers fall into these buckets: 1 and 12 in `6`; 2 in `d`; 3 and 4 in `4`; 5 and 6 in `e`; 7 in `7`; 8 in `2`.
 
 use std::fmt::Write as _;
-use std::path::PathBuf;
 use std::sync::Arc;
 
 use async_trait::async_trait;
@@ -11,16 +10,15 @@ use serde_json::{Value, json};
 use voting_api::{CheckedData, NewRepresentative, RepairRequest, RollSource, TodayKind};
 use voting_client::office::{Election, MemberImport};
 use voting_client::{Audience, Choice, Client, Draft, Office, Question};
-use voting_core::Canonical as _;
 use voting_core::block::EntryBytes;
 use voting_core::election::ProxyRules;
 use voting_core::seams::{BallotQueue, Condition, KeyClass, QueueError, Store, StoreKey, SubmitOutcome};
-use voting_gateway::backup::{self, Metadata, Options};
 use voting_gateway::{Backend, Role};
 use voting_gateway_base::store::faulty::{Fault, FaultyStore};
 
 use crate::minutes::{assert_has, pdf_text};
 use crate::organisers::someone;
+use crate::support::backup::{Backup, lose};
 use crate::support::intercepted::{Intercepted, OnSubmit};
 use crate::support::mailing::until;
 use crate::support::{Another, Gateway, PATIENCE, expect_status, key_of, marks};
@@ -44,8 +42,8 @@ impl Replica {
     }
 
     async fn take_over(&self, store: &dyn Store) {
-        for (key, _) in Self::of(store, self.tags.clone()).await.records {
-            store.delete(key, Condition::Any).await.unwrap();
+        for tag in &self.tags {
+            lose(store, tag).await;
         }
         for (key, value) in &self.records {
             store.put(key.clone(), value.clone(), Condition::Any, None).await.unwrap();
@@ -90,7 +88,6 @@ struct Club {
     admin: String,
     administrator: Office,
     olga: Office,
-    folder: tempfile::TempDir,
 }
 
 impl Club {
@@ -102,7 +99,7 @@ impl Club {
         let gateway = Gateway::with_outbox(change).await;
         let admin = gateway.login("admin").await;
         let olga = gateway.office(someone(&gateway, "olga", Role::Organiser).await);
-        Self { administrator: gateway.office(&admin), olga, admin, gateway, folder: tempfile::tempdir().unwrap() }
+        Self { administrator: gateway.office(&admin), olga, admin, gateway }
     }
 
     fn store(&self) -> &dyn Store {
@@ -150,18 +147,8 @@ impl Club {
         self.gateway.get(&format!("/elections/{}", election.id()), None).await.1
     }
 
-    async fn back_up(&self, name: &str) -> PathBuf {
-        let backend = self.gateway.state.backend();
-        let network = backend.genesis.network.clone();
-        let metadata = Metadata { network, genesis: backend.genesis.digest(), created_at: backend.clock.now(), height: None };
-        let file = self.folder.path().join(name);
-        backup::create(self.store(), &metadata, [], &file, false).await.unwrap();
-        file
-    }
-
-    async fn restore(&self, file: &std::path::Path, overwrite: bool) {
-        let genesis = self.gateway.state.backend().genesis.digest();
-        backup::restore(self.store(), file, genesis, Options { overwrite, dry_run: false }).await.unwrap();
+    async fn back_up(&self) -> Backup {
+        Backup::of(self.gateway.state.backend()).await
     }
 
     /// Starts a gateway that can only mark the key of a link that it replaces.
@@ -244,10 +231,10 @@ async fn late_voters_whom_a_restore_has_lost_are_not_counted_twice() {
     let club = Club::start().await;
     let election = club.draft(&[1, 2, 3, 4, 5, 6]).await;
     election.open().await.unwrap();
-    let backup = club.back_up("before").await;
+    let backup = club.back_up().await;
     club.add_late(&election, &[7, 8]).await;
     club.lose_roll(&election).await;
-    club.restore(&backup, false).await;
+    backup.restore(club.store()).await;
 
     assert_eq!(code(election.request_late_voters_full(list(&[7, 8]), "Forgotten").await), "store_outdated");
     assert_eq!(actions(&club.repair(&election, list(&[1, 2, 3, 4, 5, 6, 7, 8])).await), ["added 7", "added 8"]);
@@ -273,7 +260,7 @@ async fn a_gateway_that_has_seen_nothing_goes_by_the_ledgers_total_and_holds_nob
 
     let new = club.gateway.another(|_| {}).await;
     let client = Client::new(format!("http://{}", new.address)).unwrap();
-    let office = client.clone().with_token(club.admin.clone()).office();
+    let office = club.administrator_at(&new);
     assert_eq!(office.outdated().await.unwrap().outdated[0].topic, "roll");
     assert_eq!(code(office.election(election.id()).request_late_voters_full(list(&[7]), "Forgotten").await), "store_outdated");
     client.with_link(club.link(&election, 1).await).await.unwrap().cast([Choice::one("Ada")]).await.unwrap();
@@ -317,24 +304,24 @@ async fn an_older_backup_revives_nobody_and_only_an_exact_one_ends_the_alarm() {
     let club = Club::start().await;
     let election = club.draft(&[1, 2, 5, 6]).await;
     let labels = async || Vec::from_iter(election.voters(None).await.unwrap().into_iter().map(|voter| voter.label));
-    let older = club.back_up("older").await;
+    let older = club.back_up().await;
     let replica = club.replica(&election).await;
     election.remove_voters(["6"]).await.unwrap();
-    let newer = club.back_up("newer").await;
+    let newer = club.back_up().await;
 
-    club.restore(&older, false).await;
+    older.restore(club.store()).await;
     assert_eq!(labels().await, ["1", "2", "5"]);
     assert_eq!(club.outdated().await, [""; 0]);
 
-    club.restore(&older, true).await;
+    older.overwrite(club.store()).await;
     assert_eq!(club.outdated().await, ["roll"], "the operator has asked for the older roll");
     replica.take_over(club.store()).await;
-    club.restore(&newer, true).await;
+    newer.overwrite(club.store()).await;
     assert_eq!(club.outdated().await, ["roll"], "a restore deletes nobody");
     assert_eq!(code(election.open().await), "store_outdated");
 
     club.lose_roll(&election).await;
-    club.restore(&newer, false).await;
+    newer.restore(club.store()).await;
     assert_eq!(club.outdated().await, [""; 0]);
     election.open().await.unwrap();
     club.gateway.stop().await;
@@ -346,10 +333,10 @@ async fn a_restore_does_not_undo_in_silence_what_was_removed_during_the_alarm() 
     let election = club.draft(&[5]).await;
     let replica = club.replica(&election).await;
     election.enrol_from_file_full(list(&[6])).await.unwrap();
-    let backup = club.back_up("newest").await;
+    let backup = club.back_up().await;
     replica.take_over(club.store()).await;
     election.remove_voters(["5"]).await.unwrap();
-    club.restore(&backup, false).await;
+    backup.restore(club.store()).await;
     assert_eq!(club.outdated().await, ["roll"]);
     club.gateway.stop().await;
 }
@@ -627,11 +614,10 @@ async fn a_roll_that_is_lost_whole_is_not_added_again_as_late_voters() {
     let election = club.draft(&[1, 2]).await;
     election.open().await.unwrap();
     club.lose_roll(&election).await;
-    Replica { tags: vec!["rolls".to_owned()], records: Vec::new() }.take_over(club.store()).await;
+    lose(club.store(), "rolls").await;
 
     let new = club.gateway.another(|_| {}).await;
-    let client = Client::new(format!("http://{}", new.address)).unwrap();
-    let unaware = client.with_token(club.admin.clone()).office().election(election.id());
+    let unaware = club.administrator_at(&new).election(election.id());
     assert_eq!(code(unaware.request_late_voters_full(list(&[1, 2]), "Forgotten").await), "store_outdated");
     new.stop().await;
 

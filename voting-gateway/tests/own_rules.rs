@@ -15,7 +15,7 @@ use voting_core::ranking::Ranking;
 use voting_gateway::Role;
 
 use crate::organisers::someone;
-use crate::support::{Gateway, PATIENCE, key_of};
+use crate::support::{Gateway, PATIENCE, expect_status, key_of};
 
 pub(crate) const HOUSES: [&str; 3] = ["Bishops", "Clergy", "Laity"];
 
@@ -60,9 +60,7 @@ impl Synod {
     }
 
     pub(crate) async fn voter(&self, roll: &Election, member: u64) -> Voter {
-        let links = roll.invitations().await.unwrap();
-        let link = links.iter().find(|link| link.label == member.to_string()).unwrap();
-        self.gateway.client().with_link(link).await.unwrap()
+        self.gateway.voter(roll, &member.to_string()).await
     }
 
     pub(crate) async fn certify(&self, roll: &Election, member: u64) {
@@ -230,8 +228,7 @@ async fn a_vote_in_a_meeting_has_its_own_quorum_and_groups() {
     roll.fill_roll(&RollSource::members([])).await.unwrap();
     let mut motion = by_houses(&HOUSES[..1]);
     motion["quorum_percent"] = json!(50);
-    let (status, vote) = post("votes", json!({"contests": [motion], "when": "later"})).await;
-    assert_eq!(status, 201, "{vote}");
+    let vote = expect_status(201, post("votes", json!({"contests": [motion], "when": "later"})).await);
     let vote = vote["id"].as_str().unwrap();
     for route in ["announce", "open"] {
         assert_eq!(post(route, json!({})).await.0, 200, "{route}");
@@ -340,9 +337,8 @@ async fn rules_that_cannot_work_are_refused_before_the_announcement_with_the_rea
 
     let motion = json!({"title": "Sale", "motion": true, "rules": {"conditions": [{"measure": "votes", "needs": 25}]}});
     let election = synod.office.create(draft_of(open_ballots(&json!([motion])))).await.unwrap();
-    let owners = synod.gateway.http.post(synod.gateway.url(&format!("/elections/{}/voters", election.id())));
-    let owners = owners.bearer_auth(&synod.admin).header("content-type", "text/csv").body("email,weight\nann@example.com,12.5\n");
-    assert!(owners.send().await.unwrap().status().is_success());
+    let owners = "email,weight\nann@example.com,12.5\n";
+    expect_status(200, synod.gateway.post_csv(&format!("/elections/{}/voters", election.id()), &synod.admin, owners).await);
     assert_eq!(publish(election.id().to_string()).await["field"], "contests[0].rules.conditions[0].needs");
     synod.gateway.stop().await;
 }

@@ -94,6 +94,12 @@ fn shed(precedence: Precedence) -> Draft {
     Draft::new("Shed").question(Question::choose_one("Build it?", ["Yes", "No"])).paper(precedence)
 }
 
+/// The key ceremony of an election with one trustee.
+async fn make_key(election: &Election) {
+    election.publish_now().await.unwrap();
+    election.client().trustee(election.id(), key_of(1)).make_key().await.unwrap();
+}
+
 fn answer(option: &str) -> Vec<Choice> {
     vec![Choice::one(option)]
 }
@@ -281,11 +287,7 @@ async fn the_server_mixes_and_decrypts_only_after_the_paper() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_trustee_waits_for_the_paper() {
     let draft = shed(Precedence::PaperWins).trustee("Cyd", key_of(1).public());
-    let ceremony = async |election: &Election| {
-        election.publish_now().await.unwrap();
-        election.client().trustee(election.id(), key_of(1)).make_key().await.unwrap();
-    };
-    let desk = Desk::open_with(draft, 6, ceremony).await;
+    let desk = Desk::open_with(draft, 6, make_key).await;
     try_join_all((0..6).map(|voter| desk.vote(voter, answer("Yes")))).await.unwrap();
     desk.mark([0]).await;
     desk.ann.close().await.unwrap();
@@ -366,11 +368,7 @@ async fn a_meetings_secret_vote_wholly_on_paper_is_carried() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn two_online_ballots_stay_sealed_and_the_result_says_what_they_could_have_changed() {
     let draft = shed(Precedence::PaperWins).question(Question::choose_one("Paint it?", ["Yes", "No"]));
-    let ceremony = async |election: &Election| {
-        election.publish_now().await.unwrap();
-        election.client().trustee(election.id(), key_of(1)).make_key().await.unwrap();
-    };
-    let desk = Desk::open_with(draft.trustee("Cyd", key_of(1).public()), 9, ceremony).await;
+    let desk = Desk::open_with(draft.trustee("Cyd", key_of(1).public()), 9, make_key).await;
     try_join_all((0..2).map(|voter| desk.vote(voter, vec![Choice::one("No"), Choice::one("No")]))).await.unwrap();
     desk.mark(2..9).await;
     desk.ann.close().await.unwrap();
@@ -409,9 +407,8 @@ async fn shares_with_decimals_count_in_full_on_paper() {
         Draft::new("Owners").question(Question::motion("Roof")).question(ranked).open_ballots().paper(Precedence::PaperWins);
     let weigh = async |election: &Election| {
         let rows = (0..).zip(["187.5", "120.25", "200", "100"]).map(|(voter, weight)| format!("{},{weight}\n", label(voter)));
-        let path = format!("/elections/{}/voters", election.id());
         let list = format!("email,weight\n{}", rows.collect::<String>());
-        election.client().request(Method::POST, &path).bytes("text/csv", list).fetch::<serde_json::Value>().await.unwrap();
+        election.enrol_from_file_full(list).await.unwrap();
     };
     let desk = Desk::open_with(draft, 4, weigh).await;
     desk.vote(0, vec![Choice::one("Against"), Choice::ranked(["Bob"])]).await.unwrap();
@@ -454,8 +451,7 @@ async fn figures_that_the_counted_weights_cannot_make_are_refused() {
     let draft = Draft::new("Owners").question(Question::motion("Roof")).open_ballots().paper(Precedence::OnlineWins);
     let weigh = async |election: &Election| {
         let list = format!("email,weight\n{},3\n{},10\n{},10\n", label(0), label(1), label(2));
-        let path = format!("/elections/{}/voters", election.id());
-        election.client().request(Method::POST, &path).bytes("text/csv", list).fetch::<serde_json::Value>().await.unwrap();
+        election.enrol_from_file_full(list).await.unwrap();
     };
     let desk = Desk::open_with(draft, 3, weigh).await;
     // This voter's envelope is set aside, so their 3 votes cannot explain a 13.

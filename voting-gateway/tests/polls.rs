@@ -10,7 +10,7 @@ use voting_gateway::mail::Post;
 use voting_gateway_base::store::faulty::{Fault, FaultyStore};
 
 use crate::support::site::{Mailbox, ORIGIN, Site, text};
-use crate::support::{Gateway, key_of, roomy};
+use crate::support::{Gateway, answer_to, expect_status, key_of, roomy};
 
 fn poll(answers: &[&str], voters: &str) -> Value {
     json!({"question": "Where do we eat?", "answers": answers, "voters": PollVoters::listed(voters.as_bytes())})
@@ -30,10 +30,8 @@ async fn one_request_opens_a_secret_election_once() {
     let mut ids = Vec::new();
     for _ in 0..2 {
         let request = gateway.http.post(gateway.url("/polls")).bearer_auth(&admin).header("idempotency-key", "lunch");
-        let response = request.json(&lunch()).send().await.unwrap();
-        let status = response.status().as_u16();
-        let started: Value = response.json().await.unwrap();
-        assert_eq!((status, &started["voters"]), (201, &json!(3)), "{started}");
+        let started = expect_status(201, answer_to(request.json(&lunch())).await);
+        assert_eq!(started["voters"], 3, "{started}");
         ids.push(text(&started["election_id"]));
     }
     assert_eq!(ids[0], ids[1]);

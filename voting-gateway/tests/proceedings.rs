@@ -13,7 +13,7 @@ use voting_client::{Audience, Choice, Client, Question, Voter};
 use voting_core::count::RequiredMajority;
 
 use crate::support::sitting::resume_soon;
-use crate::support::{Gateway, assert_refused};
+use crate::support::{Gateway, answer_to, assert_refused, expect_status};
 
 const MEMBERS: usize = 4;
 const MAY: &str = "2099-05-01T18:00:00Z";
@@ -66,10 +66,7 @@ impl Hall {
 
     async fn announce(&mut self) {
         self.meeting.announce_full().await.unwrap();
-        let mut links = self.meeting.roll().invitations().await.unwrap();
-        let phones = self.gateway.client();
-        links.sort_by(|one, other| one.label.cmp(&other.label));
-        self.members = try_join_all(links.iter().map(|link| phones.with_link(link))).await.unwrap();
+        self.members = self.gateway.voters(&self.meeting.roll(), MEMBERS).await;
     }
 
     /// Opens or resumes the meeting, and the first members check in.
@@ -355,9 +352,7 @@ async fn the_chair_declares_decisions_and_takes_back_mistakes() {
         (format!("http://{}/meetings/{}/decisions", hall.gateway.address, meeting.id()), hall.gateway.login("admin").await);
     let with_key = async || {
         let request = hall.gateway.http.post(url.as_str()).bearer_auth(&admin).header("idempotency-key", "cook");
-        let response = request.json(&json!({"title": "Thank the cook", "by": "hands", "outcome": "carried"})).send().await.unwrap();
-        assert_eq!(response.status().as_u16(), 201);
-        response.json::<serde_json::Value>().await.unwrap()
+        expect_status(201, answer_to(request.json(&json!({"title": "Thank the cook", "by": "hands", "outcome": "carried"}))).await)
     };
     let recorded = with_key().await;
     let thanks = NewDecision::from_floor("Thank the board", DecidedBy::Hands).carried();

@@ -55,11 +55,9 @@ async fn a_hall_of_500_voters_behind_one_address_can_vote() {
 async fn hall_votes(gateway: Gateway) {
     const VOTERS: usize = 500;
     let admin = gateway.login("admin").await;
-    let id = gateway.draft(&admin, |_| {}).await;
-    let keys: Vec<_> = (0..VOTERS as u64).map(|number| key(1_000 + number)).collect();
-    let credential = |(number, key): (usize, &voting_core::crypto::SigningKey)| json!({"label": format!("seat-{number}"), "key": key.public().to_string()});
-    let credentials: Vec<Value> = keys.iter().enumerate().map(credential).collect();
-    gateway.open_with_credentials(&admin, &id, &credentials).await;
+    let numbers = 1_000..1_000 + VOTERS as u64;
+    let keys: Vec<_> = numbers.clone().map(key).collect();
+    let id = gateway.open_with_keys(&admin, numbers).await;
     // Everybody has the page of the election open, with its live connection, before the first one votes.
     let mut open = Vec::new();
     for _ in 0..VOTERS {

@@ -1,27 +1,20 @@
 //! What the API shows of a restore on the ledger.
 
 use serde_json::{Value, json};
-use voting_cluster::EntryStatus;
 use voting_core::Timestamp;
-use voting_core::entry::{Act, Entry, OfficerAct};
+use voting_core::entry::Act;
 use voting_gateway::api::RestoreModel;
 
+use crate::support::Gateway;
 use crate::support::live::Client;
-use crate::support::{Gateway, PATIENCE, roomy};
 
 async fn record(gateway: &Gateway, id: &str, copied_at: &str, waited: bool) {
-    let (state, officer) = (gateway.network.replica().state(), &gateway.network.identity().officer);
-    let election = state.election(id.parse().unwrap()).unwrap();
-    let act = Act::Restore { copied_at: copied_at.parse().unwrap(), waited, until: None };
-    let sequence = election.acts().len() as u32 + 1;
-    let act = OfficerAct { chain: state.chain(), election: election.id(), sequence, act, officer: officer.public() };
-    assert!(matches!(gateway.network.submit(&Entry::act(act, officer), PATIENCE).await.unwrap(), EntryStatus::Final(_)));
+    gateway.act(id.parse().unwrap(), Act::Restore { copied_at: copied_at.parse().unwrap(), waited, until: None }).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_restore_shows_in_its_election_in_the_servers_list_and_in_the_reminder() {
-    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::four_with_admin().await;
     let (id, draft) = (gateway.open(&admin, |_| {}).await, gateway.draft(&admin, |_| {}).await);
     let shown = async || gateway.get(&format!("/elections/{id}"), None).await.1;
     let explains = async || {
@@ -58,8 +51,7 @@ async fn a_restore_shows_in_its_election_in_the_servers_list_and_in_the_reminder
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_sequence_after_a_restore_names_no_proxy() {
-    let gateway = Gateway::with_four_authorities(roomy(), |_| {}).await;
-    let admin = gateway.login("admin").await;
+    let (gateway, admin) = Gateway::four_with_admin().await;
     let id = gateway.open(&admin, |new| (new["revote"], new["proxies"]) = (json!("last-counts"), json!({"most_held": 1}))).await;
     record(&gateway, &id, "2020-01-01T08:00:00Z", false).await;
     assert_eq!(gateway.get(&format!("/elections/{id}"), None).await.1["least_sequence"], 100);

@@ -10,6 +10,7 @@ use voting_gateway::Role;
 use crate::organisers::someone;
 use crate::own_rules::{HOUSES, Synod, by_houses, open_ballots, options};
 use crate::own_rules_mixed::{Session, post};
+use crate::support::assert_refused;
 
 const REASON: &str = "A mistake in the list";
 
@@ -29,8 +30,11 @@ async fn for_second(synod: &Synod, election: &Election) -> Election {
     synod.gateway.office(token).election(election.id())
 }
 
-async fn refusal(election: &Election, list: &str) -> voting_client::Error {
-    election.request_late_voters_full(list.to_owned(), REASON).await.unwrap_err()
+/// Has members 1 to `last` vote for the motion.
+async fn vote_for(synod: &Synod, election: &Election, last: u64) {
+    for member in 1..=last {
+        synod.voter(election, member).await.cast([Choice::one("For")]).await.unwrap();
+    }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -45,17 +49,14 @@ async fn a_late_voter_needs_a_house_and_gets_it_from_their_row() {
         ("Member no;Name;House\n10;Kim;Lords\n", "group_needed", "`Lords`"),
         ("Member no;Name;House\n10;Kim;-\n", "audience_too_small", "only 1 voter is in none of its groups"),
     ] {
-        let error = refusal(&election, list).await;
-        assert!(error.has_code(code) && error.to_string().contains(words), "{list}: {error}");
+        assert_refused(election.request_late_voters_full(list, REASON).await, code, words);
     }
     let list = format!("Member no;Name;house\n10;Kim;{}\n", HOUSES[1].to_uppercase());
     let request = election.request_late_voters_full(list, REASON).await.unwrap();
     assert_eq!(request.groups[0].groups, [HOUSES[1]]);
     assert_eq!((request.ignored, request.risks), (None, Vec::new()));
     for_second(&synod, &election).await.agree_to_late_voters(request.number).await.unwrap();
-    for member in 1..=10 {
-        synod.voter(&election, member).await.cast([Choice::one("For")]).await.unwrap();
-    }
+    vote_for(&synod, &election, 10).await;
     assert_eq!(synod.close(&election).await[0].verdict, PlainVerdict::Carried);
     synod.gateway.stop().await;
 }
@@ -67,8 +68,8 @@ async fn a_row_cannot_overrule_the_member_list_and_a_voter_in_no_house_is_warned
     let rows: Vec<_> = (1..=10).map(|number| format!("{number};Member {number};{}", HOUSES[(number - 1) / 3 % 3])).collect();
     let import = MemberImport::new(format!("Member no;Name;House\n{}\n", rows.join("\n"))).group_by(["House"]);
     election.client().office().members().import_full(&import).await.unwrap();
-    let error = refusal(&election, &format!("Member no;Name;House\n10;Kim;{}\n", HOUSES[1])).await;
-    assert!(error.has_code("group_needed") && error.to_string().contains("differ"), "{error}");
+    let other_house = format!("Member no;Name;House\n10;Kim;{}\n", HOUSES[1]);
+    assert_refused(election.request_late_voters_full(other_house, REASON).await, "group_needed", "differ");
     let listed = election.request_late_voters_full("Member no;Name\n10;Kim\n", REASON).await.unwrap();
     assert_eq!(listed.groups[0].groups, [HOUSES[0]]);
 
@@ -85,9 +86,7 @@ async fn a_row_cannot_overrule_the_member_list_and_a_voter_in_no_house_is_warned
 async fn striking_a_house_down_to_two_is_warned_of_before_and_after_the_close() {
     let synod = Synod::start().await;
     let election = synod.open(guarded()).await;
-    for member in 1..=9 {
-        synod.voter(&election, member).await.cast([Choice::one("For")]).await.unwrap();
-    }
+    vote_for(&synod, &election, 9).await;
     let request = election.request_strike(["1"], REASON).await.unwrap();
     assert_eq!(kinds(&request.risks), [RiskKind::SmallGroup]);
     assert_eq!((&request.risks[0].groups[0][..], request.risks[0].left, request.risks[0].needed), (HOUSES[0], 2, 3));
@@ -109,9 +108,7 @@ async fn a_strike_that_costs_the_quorum_or_points_to_an_open_ballot_is_warned_of
     let mut new = open_ballots(&json!([{"title": "Boat", "motion": true, "rules": rules}]));
     new["striking"] = true.into();
     let election = synod.open(new).await;
-    for member in 1..=2 {
-        synod.voter(&election, member).await.cast([Choice::one("For")]).await.unwrap();
-    }
+    vote_for(&synod, &election, 2).await;
     assert_eq!(kinds(&election.request_strike(["1"], REASON).await.unwrap().risks), [RiskKind::OpenBallot]);
     synod.ok(Method::POST, &format!("/elections/{}/close", election.id()), json!({})).await;
     assert_eq!(kinds(&election.strikes().await.unwrap().requests[0].risks), [RiskKind::OutOfReach, RiskKind::OpenBallot]);
@@ -158,9 +155,7 @@ async fn striking_a_group_below_its_decryption_is_warned_of_before_and_after_it_
     let election = synod.open(for_bishops(3)).await;
     assert_eq!(risks_of_striking(&election, "1").await, [RiskKind::FewVoters]);
     assert_eq!(risks_of_striking(&election, "4").await, []);
-    for member in 1..=3 {
-        synod.voter(&election, member).await.cast([Choice::one("For")]).await.unwrap();
-    }
+    vote_for(&synod, &election, 3).await;
     synod.ok(Method::POST, &format!("/elections/{}/close", election.id()), json!({})).await;
     assert_eq!(risks_of_striking(&election, "2").await, [RiskKind::FewBallots, RiskKind::FewAnswers]);
     synod.gateway.stop().await;

@@ -2,7 +2,7 @@
 //!
 //! A new operation fails this suite until the table says who may call it.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -400,6 +400,35 @@ async fn everybody(gateway: &Gateway, code: Option<&str>) -> [Option<String>; 8]
     [None, Some(gateway.login("alice").await), link, olga, oskar, hanna, Some(auditor), Some(gateway.login("admin").await)]
 }
 
+/// Returns each row of the table with the method, the path and the description of its operation.
+async fn operations(gateway: &Gateway) -> Vec<(&'static Row, Method, String, Value)> {
+    let (_, spec) = gateway.get("/openapi.json", None).await;
+    let mut described = BTreeMap::new();
+    for (template, methods) in spec["paths"].as_object().unwrap() {
+        for (method, operation) in methods.as_object().unwrap() {
+            described.insert(operation["operationId"].as_str().unwrap(), (method, template, operation));
+        }
+    }
+    let mut operations = Vec::new();
+    for row in TABLE {
+        let Some((method, template, operation)) = described.remove(row.0) else {
+            panic!("{} is no operation, or stands here twice", row.0)
+        };
+        operations.push((row, method.to_uppercase().parse().unwrap(), template.clone(), operation.clone()));
+    }
+    assert!(described.is_empty(), "who may call these? {:?}", described.keys());
+    operations
+}
+
+/// Fills in an operation's path, with `id` for whatever it names.
+fn path_for(template: &str, id: &str) -> String {
+    let mut path = template.replace("{hash}", &"0".repeat(64)).replace("{number}", "1").replace("{contest}", "0");
+    for parameter in ["{id}", "{election_id}", "{vote}", "{item}"] {
+        path = path.replace(parameter, id);
+    }
+    path.replace("/entitlement", "/entitlement?key=00")
+}
+
 fn letter(status: u16, answer: &Value) -> char {
     assert!(status < 500, "{answer}");
     match answer["code"].as_str() {
@@ -427,36 +456,22 @@ async fn everybody_gets_what_the_table_says_and_nothing_else() {
     let code = links["links"][0]["code"].as_str().unwrap();
     let mut tokens = everybody(&gateway, Some(code)).await;
 
-    let spec: Value = gateway.http.get(gateway.url("/openapi.json")).send().await.unwrap().json().await.unwrap();
-    let mut missing: BTreeSet<&str> = BTreeSet::new();
-    let paths = spec["paths"].as_object().unwrap();
-    let operations =
-        || paths.iter().flat_map(|(path, methods)| methods.as_object().unwrap().iter().map(move |(method, of)| (path, method, of)));
-    missing.extend(operations().map(|(_, _, operation)| operation["operationId"].as_str().unwrap()));
     let mut wrong = Vec::new();
-    for &(name, of_draft, of_announced, body) in TABLE {
-        assert!(missing.remove(name), "{name} is no operation, or stands here twice");
-        let (path, method, operation) = operations().find(|(_, _, operation)| operation["operationId"] == name).unwrap();
+    for (&(name, of_draft, of_announced, body), method, template, operation) in operations(&gateway).await {
         let ends_sessions = name.starts_with("logout") || name == "signOut";
         if ends_sessions {
             tokens = everybody(&gateway, Some(code)).await;
         }
         for (id, expected) in elections.iter().zip([of_draft, of_announced]) {
-            let hash = "0".repeat(64);
-            let path =
-                path.replace("{election_id}", id).replace("{hash}", &hash).replace("{number}", "1").replace("{contest}", "0");
-            let path = path.replace("{id}", if path.starts_with("/people") { "0000000000000000" } else { id });
-            let path = path.replace("{vote}", id).replace("{item}", id);
-            let path = path.replace("/entitlement", "/entitlement?key=00");
+            let path = path_for(&template, if template.starts_with("/people") { "0000000000000000" } else { id.as_str() });
             let path = if name == "uploadFile" { format!("{path}?kind=pdf") } else { path };
             if ends_sessions && expected == of_draft && id == &elections[0] {
                 continue; // test logout only once, because it ends the sessions
             }
             let mut got = String::new();
             for token in &tokens {
-                let method = method.to_uppercase().parse().unwrap();
                 let (status, answer) =
-                    gateway.ask(method, &path, token.as_deref(), Some(body()).filter(|body| !body.is_null())).await;
+                    gateway.ask(method.clone(), &path, token.as_deref(), Some(body()).filter(|body| !body.is_null())).await;
                 got.push(letter(status, &answer));
             }
             if got != expected {
@@ -470,7 +485,6 @@ async fn everybody_gets_what_the_table_says_and_nothing_else() {
         }
     }
     assert!(wrong.is_empty(), "{WHO:?}\n{}", wrong.join("\n"));
-    assert!(missing.is_empty(), "who may call these? {missing:?}");
     gateway.stop().await;
 }
 
@@ -495,22 +509,14 @@ async fn a_members_only_election_does_not_exist_for_outsiders() {
     let outsiders = tokens.iter().zip(IS_MEMBER).filter(|(_, is_member)| !is_member).map(|(token, _)| token);
     let outsiders: Vec<_> = outsiders.chain([&stranger]).collect();
 
-    let spec: Value = gateway.http.get(gateway.url("/openapi.json")).send().await.unwrap().json().await.unwrap();
-    let paths = spec["paths"].as_object().unwrap();
-    let operations =
-        || paths.iter().flat_map(|(path, methods)| methods.as_object().unwrap().iter().map(move |(method, of)| (path, method, of)));
-    for &(name, _, of_announced, body) in TABLE {
-        let (template, method, _) = operations().find(|(_, _, operation)| operation["operationId"] == name).unwrap();
+    for (&(name, _, of_announced, body), method, template, _) in operations(&gateway).await {
         let names_election = ["/elections/", "/meetings/", "/votes/"].iter().any(|start| template.starts_with(start));
-        if !names_election && method != "get" {
+        if !names_election && method != Method::GET {
             continue;
         }
         let ask = async |id: &str, token: &Option<String>| {
-            let path = template.replace("{election_id}", id).replace("{id}", id).replace("{vote}", id).replace("{item}", id);
-            let path = path.replace("{hash}", &"0".repeat(64)).replace("{number}", "1").replace("{contest}", "0");
-            let path = path.replace("/entitlement", "/entitlement?key=00");
             let body = Some(body()).filter(|body| !body.is_null());
-            without_request_id(gateway.ask(method.to_uppercase().parse().unwrap(), &path, token.as_deref(), body).await)
+            without_request_id(gateway.ask(method.clone(), &path_for(&template, id), token.as_deref(), body).await)
         };
         for token in &outsiders {
             let answer = ask(&hidden, token).await;
@@ -537,21 +543,11 @@ async fn a_members_only_election_does_not_exist_for_outsiders() {
 const DOOR: &[&str] = &["listMeetingMembers", "checkIn", "checkOut", "listProxies", "setProxy", "getProxyChair"];
 const TELLER: &[&str] = &["getPaper", "readBallotFile", "countPaper"];
 
-/// Returns the method, the path and the description of each row's operation, with `id` for its election.
+/// Like [`operations`], with paths that name this election and its member Ann.
 async fn requests_about(gateway: &Gateway, id: &str) -> Vec<(&'static Row, Method, String, Value)> {
-    let spec: Value = gateway.http.get(gateway.url("/openapi.json")).send().await.unwrap().json().await.unwrap();
-    let mut requests = Vec::new();
-    for (template, methods) in spec["paths"].as_object().unwrap() {
-        let mut path = template.replace("{hash}", &"0".repeat(64)).replace("{number}", "1").replace("{contest}", "0");
-        for parameter in ["{id}", "{election_id}", "{vote}", "{item}"] {
-            path = path.replace(parameter, id);
-        }
-        let path = path.replace("{label}", "ann@example.org").replace("/entitlement", "/entitlement?key=00");
-        let path = path.replace("/card", &format!("/card?election={id}"));
-        for (method, operation) in methods.as_object().unwrap() {
-            let row = TABLE.iter().find(|row| operation["operationId"] == row.0).unwrap();
-            requests.push((row, method.to_uppercase().parse().unwrap(), path.clone(), operation.clone()));
-        }
+    let mut requests = operations(gateway).await;
+    for (_, _, path, _) in &mut requests {
+        *path = path_for(path, id).replace("{label}", "ann@example.org").replace("/card", &format!("/card?election={id}"));
     }
     requests
 }

@@ -5,23 +5,19 @@ use voting_core::Timestamp;
 use voting_gateway::Role;
 
 use crate::organisers::someone;
-use crate::support::{Gateway, key_of, marks};
+use crate::support::{Gateway, asking, key_of, marks};
 
 /// Holds an election in which Alice and Bob, by head, disagree. Returns its path.
 pub(crate) async fn undecided(gateway: &Gateway, organiser: &str, rules: Value) -> String {
     let options = json!([{"name": "Ada"}, {"name": "Grace"}, {"name": "Alan"}]);
     let contests = json!([{"title": "Chair", "method": "plurality", "majority": "simple", "by_head": true, "options": options}]);
     let change = |new: &mut Value| {
-        let new = new.as_object_mut().unwrap();
-        new.remove("candidates");
-        new.insert("contests".to_owned(), contests);
-        new.extend(rules.as_object().unwrap().clone());
+        asking(contests)(new);
+        new.as_object_mut().unwrap().extend(rules.as_object().unwrap().clone());
     };
     let id = gateway.open(organiser, change).await;
     for (option, name) in [(0, "alice"), (1, "bob")] {
-        let key = key_of(u64::from(option));
-        gateway.certify(&id, &gateway.login(name).await, &key).await;
-        assert_eq!(gateway.vote(&id, &key, 1, marks(&[option])).await.0, 201);
+        gateway.vote_as(&id, name, &key_of(u64::from(option)), marks(&[option])).await;
     }
     format!("/elections/{id}")
 }
@@ -65,8 +61,7 @@ async fn the_first_rounds_result_and_minutes_lead_with_the_winner_of_the_run_off
     let draft = gateway.post(&format!("{first}/run-off"), Some(&admin), json!({"contest": 0, "keep": "top-two"})).await.1;
     let id = draft["id"].as_str().unwrap();
     gateway.office(&admin).election(id.parse().unwrap()).open().await.unwrap();
-    gateway.certify(id, &gateway.login("alice").await, &key_of(0)).await;
-    assert_eq!(gateway.vote(id, &key_of(0), 1, marks(&[1])).await.0, 201);
+    gateway.vote_as(id, "alice", &key_of(0), marks(&[1])).await;
     gateway.post(&format!("/elections/{id}/close"), Some(&admin), json!({})).await;
 
     let result = gateway.get(&format!("{first}/results"), None).await.1;

@@ -20,7 +20,7 @@ use voting_core::seams::BallotQueue;
 use voting_gateway::Config;
 
 use crate::support::held::Held;
-use crate::support::{Gateway, expect_status, key_of, new_election, roomy};
+use crate::support::{Gateway, expect_problem, expect_status, key_of, new_election, roomy};
 
 fn trustee(number: u64) -> SigningKey {
     key_of(900 + number)
@@ -95,8 +95,7 @@ async fn a_sealed_election_runs_over_http() {
     let (gateway, admin) = Gateway::with_admin().await;
     let id = draft(&gateway, &admin, sealing(2, 3)).await;
     let sealed = Sealed { gateway: &gateway, id: id.clone() };
-    let (status, early) = gateway.get(&format!("/elections/{id}/ceremony"), None).await;
-    assert_eq!((status, &early["code"]), (409, &json!("wrong_phase")));
+    expect_problem(409, "wrong_phase", gateway.get(&format!("/elections/{id}/ceremony"), None).await);
     let publish = format!("/elections/{id}/publish");
     let (_, ready) = gateway.post(&publish, Some(&admin), json!({})).await;
     assert_eq!((&ready["phase"], &ready["sealing"]["ceremony"]), (&json!("ready"), &json!("commit")));
@@ -155,15 +154,13 @@ async fn a_sealed_election_runs_over_http() {
     if let Selection::Sealed(selection) = &mut forged.selections[0] {
         selection.options.swap(0, 1);
     }
-    let (status, refused) = gateway.cast(&id, &Ballot::sign(forged, &voter)).await;
-    assert_eq!((status, &refused["code"]), (422, &json!("sealed_range")));
+    expect_problem(422, "sealed_range", gateway.cast(&id, &Ballot::sign(forged, &voter)).await);
     // An earlier client's challenge succeeds and voids its ballot, but is not recorded.
     let (ballot, opening) = seal(b"tested").challenge();
     let challenge = Entry::challenge(Challenge { ballot: ballot.clone(), opening }, &voter);
     let challenges = format!("/elections/{id}/challenges");
     assert_eq!(gateway.post(&challenges, None, body(&challenge)).await, (201, json!({"height": 0, "index": 0})));
-    let (status, void) = gateway.cast(&id, &ballot.sign(&voter)).await;
-    assert_eq!((status, &void["code"]), (409, &json!("ballot_voided")));
+    expect_problem(409, "ballot_voided", gateway.cast(&id, &ballot.sign(&voter)).await);
     assert_eq!(gateway.cast(&id, &seal(b"cast").cast(&voter)).await.0, 201);
     assert_eq!(sealed.shown().await["sealing"]["challenged"], 0);
     for token in [None, Some(alice.as_str()), Some(admin.as_str())] {
@@ -245,8 +242,7 @@ async fn elections_are_sealed_unless_they_say_otherwise() {
     let detail = |problem: &Value| problem["detail"].as_str().unwrap().to_owned();
 
     let (gateway, admin) = Gateway::with_admin().await;
-    let (status, problem) = unsaid(&gateway, &admin, ranked.clone()).await;
-    assert_eq!((status, &problem["code"]), (422, &json!("secrecy_unsaid")), "{problem}");
+    let problem = expect_problem(422, "secrecy_unsaid", unsaid(&gateway, &admin, ranked.clone()).await);
     assert!(detail(&problem).contains("contests[0]: schulze cannot be sealed"), "{problem}");
     let (status, problem) = unsaid(&gateway, &admin, json!({"candidates": []})).await;
     assert_eq!((status, &problem["code"]), (422, &json!("invalid_definition")), "other faults come first: {problem}");
@@ -279,77 +275,32 @@ async fn elections_are_sealed_unless_they_say_otherwise() {
     assert_eq!(secret["sealing"]["trustees"][0]["name"], "The voting server", "{secret}");
     let (status, open) = unsaid(&gateway, &admin, json!({"secrecy": "open"})).await;
     assert_eq!((status, &open["secrecy"], open.get("sealing")), (201, &json!("open"), None));
-    let (status, problem) = unsaid(&gateway, &admin, ranked).await;
-    assert_eq!((status, &problem["code"]), (422, &json!("secrecy_unsaid")), "{problem}");
+    expect_problem(422, "secrecy_unsaid", unsaid(&gateway, &admin, ranked).await);
     gateway.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn bad_input_about_seals_is_named() {
     let (gateway, admin) = Gateway::with_admin().await;
-    let create = |change: &dyn Fn(&mut Value)| {
-        let mut election = new_election();
-        election.as_object_mut().unwrap().remove("secrecy");
-        change(&mut election);
-        election
+    let changed = |mut sealing: Value, pointer: &str, value: Value| {
+        *sealing.pointer_mut(pointer).unwrap() = value;
+        json!({"sealing": sealing})
     };
-    let bad: Vec<(Value, &str)> = vec![
-        (create(&|e| e["secrecy"] = json!("sealed")), "sealing: a sealed election needs trustees"),
+    for (fields, expected) in [
+        (json!({"secrecy": "sealed"}), "sealing: a sealed election needs trustees"),
+        (json!({"secrecy": "open", "sealing": sealing(1, 1)}), "sealing: an open election has no trustees"),
+        (json!({"sealing": sealing(4, 3)}), "4 of 3 trustees"),
+        (changed(sealing(1, 2), "/trustees/1/key", json!("zz")), "sealing.trustees[1].key"),
+        (changed(sealing(1, 2), "/trustees/1/name", json!("Trustee 1")), "two trustees are named `Trustee 1`"),
+        (changed(sealing(1, 1), "/min_ballots", json!(0)), "min_ballots must be at least 1"),
+        (json!({"sealing": sealing(1, 1), "contests": too_many_to_mix()}), "schulze cannot be sealed"),
+        (json!({"secrecy": "secret", "sealing": sealing(1, 1)}), "the server alone holds the key"),
         (
-            create(&|e| {
-                e["secrecy"] = json!("open");
-                e["sealing"] = sealing(1, 1);
-            }),
-            "sealing: an open election has no trustees",
-        ),
-        (create(&|e| e["sealing"] = sealing(4, 3)), "4 of 3 trustees"),
-        (
-            create(&|e| {
-                e["sealing"] = sealing(1, 2);
-                e["sealing"]["trustees"][1]["key"] = json!("zz");
-            }),
-            "sealing.trustees[1].key",
-        ),
-        (
-            create(&|e| {
-                e["sealing"] = sealing(1, 2);
-                e["sealing"]["trustees"][1]["name"] = json!("Trustee 1");
-            }),
-            "two trustees are named `Trustee 1`",
-        ),
-        (
-            create(&|e| {
-                e["sealing"] = sealing(1, 1);
-                e["sealing"]["min_ballots"] = json!(0);
-            }),
-            "min_ballots must be at least 1",
-        ),
-        (
-            create(&|e| {
-                e["sealing"] = sealing(1, 1);
-                e.as_object_mut().unwrap().remove("candidates");
-                e["contests"] = too_many_to_mix();
-            }),
-            "schulze cannot be sealed",
-        ),
-        (
-            create(&|e| {
-                e["secrecy"] = json!("secret");
-                e["sealing"] = sealing(1, 1);
-            }),
-            "the server alone holds the key",
-        ),
-        (
-            create(&|e| {
-                e["sealing"] = sealing(2, 2);
-                e["sealing"]["trustees"][1]["name"] = json!("the  Voting server");
-            }),
+            changed(sealing(2, 2), "/trustees/1/name", json!("the  Voting server")),
             "sealing.trustees[1].key: `The voting server` makes its own key",
         ),
-    ];
-    for (election, expected) in bad {
-        let (status, problem) = gateway.post("/elections", Some(&admin), election).await;
-        assert_eq!((status, &problem["code"]), (422, &json!("invalid_definition")), "{problem}");
+    ] {
+        let problem = expect_problem(422, "invalid_definition", unsaid(&gateway, &admin, fields).await);
         assert!(problem["detail"].as_str().unwrap().contains(expected), "{problem}");
     }
 
@@ -381,11 +332,9 @@ async fn bad_input_about_seals_is_named() {
         assert!(problem["detail"].as_str().unwrap().contains(text), "{problem}");
     }
     // A trustee's step is refused as a challenge, and for another election.
-    let (status, problem) = gateway.post(&format!("/elections/{id}/challenges"), None, body(&step)).await;
-    assert_eq!((status, &problem["code"]), (400, &json!("malformed_entry")), "{problem}");
+    expect_problem(400, "malformed_entry", gateway.post(&format!("/elections/{id}/challenges"), None, body(&step)).await);
     let open = gateway.open(&admin, |_| {}).await;
-    let (status, problem) = gateway.post(&format!("/elections/{open}/trustees"), None, body(&step)).await;
-    assert_eq!((status, &problem["code"]), (422, &json!("wrong_election")), "{problem}");
+    expect_problem(422, "wrong_election", gateway.post(&format!("/elections/{open}/trustees"), None, body(&step)).await);
     assert_eq!(gateway.get(&format!("/elections/{open}/ceremony"), None).await.1["code"], "wrong_phase");
     let frozen = gateway.post(&format!("/elections/{id}/roll/freeze"), Some(&admin), json!({})).await;
     assert_eq!((frozen.0, &frozen.1["code"]), (422, &json!("empty_roll")), "nobody is certified yet");

@@ -1,7 +1,6 @@
 //! An application sends its signed-in member to vote, and gets them back.
 
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use poem::Endpoint as _;
@@ -9,37 +8,16 @@ use serde_json::{Value, from_value, json};
 use voting_api::{CardEventKind, NewReplacement, Session};
 use voting_client::office::Election;
 use voting_client::{Choice, Client, Draft, Question};
-use voting_cluster::clock::SystemClock;
 use voting_cluster::deploy::Overrides;
-use voting_core::seams::{Clock, ClockReading};
 use voting_core::testing::key;
 use voting_gateway::{Config, GatewayState, Notice, Server, ServerBuilder};
 
 use crate::support::PATIENCE;
+use crate::support::hand_clock::HandClock;
 
 const ANN: &str = "ann@example.org";
 const BEN: &str = "ben@example.org";
 const THANKS: &str = "https://club.example/members/thanks?from=vote";
-
-/// The system's clock, some minutes ahead.
-struct FastClock(SystemClock, AtomicU64);
-
-impl FastClock {
-    fn lead(&self) -> Duration {
-        Duration::from_mins(self.1.load(Ordering::SeqCst))
-    }
-}
-
-impl Clock for FastClock {
-    fn read(&self) -> ClockReading {
-        ClockReading { now: self.0.now().saturating_add(self.lead()), error_bound: Duration::ZERO }
-    }
-
-    /// The authorities' agreed time follows this one.
-    fn monotonic(&self) -> Duration {
-        self.0.monotonic() + self.lead()
-    }
-}
 
 fn builder() -> ServerBuilder {
     let builder = Server::builder().public_url("https://vote.example.org").return_urls(["https://club.example/members"]);
@@ -118,7 +96,7 @@ async fn a_member_is_one_voter_whichever_link_they_come_by() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_link_lasts_minutes_its_session_hours_and_the_way_back_longer() {
-    let clock = Arc::new(FastClock(SystemClock::new(), AtomicU64::new(0)));
+    let clock = Arc::new(HandClock::new());
     let server = builder().clock(clock.clone()).start().await.unwrap();
     let (client, election) = (server.client(), enrolled(&server, board().members_only()).await);
     election.open().await.unwrap();
@@ -136,17 +114,17 @@ async fn the_link_lasts_minutes_its_session_hours_and_the_way_back_longer() {
     assert!(!is_bearer(&server, &bens_session.access_token).await);
     enter(&client, &election, &short_code(&election, BEN).await).await.unwrap();
 
-    clock.1.store(11 * 60, Ordering::SeqCst);
+    clock.advance(Duration::from_hours(11));
     assert_eq!(enter(&client, &election, &anns).await.unwrap_err(), "short_link_expired");
     let reloaded = enter(&client, &election, token).await.unwrap();
     assert_eq!((&reloaded.expires_at, &reloaded.user), (&session.expires_at, &session.user));
     assert_eq!(server.client().with_token(token).election(election.id()).await.unwrap().election.id, election.id());
     let later = short_code(&election, ANN).await;
     assert_eq!(logged(&election).await.len(), 3, "one for Ben, and for Ann another after an hour");
-    clock.1.store(11 * 60 + 11, Ordering::SeqCst);
+    clock.advance(Duration::from_mins(11));
     assert_eq!(enter(&client, &election, &later).await.unwrap_err(), "short_link_expired");
 
-    clock.1.store(12 * 60 + 1, Ordering::SeqCst);
+    clock.advance(Duration::from_mins(50)); // twelve hours and a minute in all
     assert!(!is_bearer(&server, &reloaded.access_token).await);
     assert_eq!(enter(&client, &election, token).await.unwrap_err(), "short_link_expired");
     for code in [anns.as_str(), token] {

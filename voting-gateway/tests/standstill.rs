@@ -7,7 +7,8 @@ use voting_cluster::queue::MemoryQueue;
 use voting_core::seams::{Clock as _, ManualClock};
 use voting_gateway::Config;
 
-use crate::support::{Gateway, PATIENCE, new_election, roomy};
+use crate::support::mailing::until;
+use crate::support::{Gateway, expect_problem, new_election, roomy};
 
 #[tokio::test]
 async fn entries_that_nobody_decides_on_are_told_of_and_logged() {
@@ -20,21 +21,15 @@ async fn entries_that_nobody_decides_on_are_told_of_and_logged() {
     })
     .await;
     let admin = gateway.login("admin").await;
-    let (status, answer) = gateway.post("/elections", Some(&admin), new_election()).await;
-    assert_eq!((status, answer["code"].as_str()), (503, Some("no_quorum")), "{answer}");
+    expect_problem(503, "no_quorum", gateway.post("/elections", Some(&admin), new_election()).await);
     assert_eq!(gateway.get("/network/status", None).await.1.get("undecided_since"), None, "that may take a moment");
 
-    let told = async {
-        let mut looks = tokio::time::interval(Duration::from_millis(200));
-        loop {
-            looks.tick().await;
-            clock.advance(Duration::from_secs(5));
-            if let Some(since) = gateway.get("/network/status", None).await.1["undecided_since"].as_str() {
-                break since.to_owned();
-            }
-        }
+    let look_later = async || {
+        clock.advance(Duration::from_secs(5));
+        let (_, status) = gateway.get("/network/status", None).await;
+        status["undecided_since"].as_str().map(str::to_owned)
     };
-    let since = tokio::time::timeout(PATIENCE, told).await.expect("it is noticed");
+    let since = until("it is noticed", look_later).await;
     assert!(since >= now.to_string() && since < clock.now().to_string(), "{since}");
     gateway.stop().await;
 }

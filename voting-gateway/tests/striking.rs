@@ -1,7 +1,5 @@
 //! Striking voters from a roll, and the final roll that the count waits for.
 
-use std::time::Duration;
-
 use serde_json::{Value, json};
 use voting_api::{CardLink, PaperVoters, VotingStatus};
 use voting_client::office::{Election, Invitation, WaitsFor};
@@ -9,12 +7,11 @@ use voting_client::{Choice, Draft, Question, Voter};
 use voting_core::Phase;
 use voting_core::election::Precedence;
 use voting_gateway::Role;
-use voting_gateway::mail::MailAccountSettings;
 use voting_gateway::testing::smtp::MailServer;
 
 use crate::organisers::{audit_log, someone};
-use crate::support::mailing::{post, until};
-use crate::support::{Gateway, assert_refused, roomy};
+use crate::support::mailing::{posting, until};
+use crate::support::{Gateway, assert_refused};
 
 const REASON: &str = "Left in May";
 
@@ -132,8 +129,7 @@ async fn the_quorum_is_that_of_the_roll_without_the_struck() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_struck_voter_is_told_and_gets_no_key_link_or_reminder() {
     let server = MailServer::start();
-    let mail = post(&server, &MailAccountSettings::default(), Duration::from_millis(50));
-    let club = Club::open(Gateway::with_post(roomy(), mail, |_| {}).await, board(chair()).open_ballots()).await;
+    let club = Club::open(posting(&server).await.0, board(chair()).open_ballots()).await;
     club.strike(&[4]).await;
     let told = until("the voter is told", async || server.taken().into_iter().find(|mail| mail.to == label(4))).await;
     assert!(told.data.contains("you have been struck from the roll") && told.data.contains(REASON), "{}", told.data);

@@ -51,8 +51,7 @@ async fn each_step_of_an_election_needs_those_who_run_it() {
     act(&admin, Method::POST, "late-voters/1/decline", json!({})).await;
 
     for (number, name) in [(1, "alice"), (2, "bob")] {
-        gateway.certify(&id, &gateway.login(name).await, &key_of(number)).await;
-        assert_eq!(gateway.vote(&id, &key_of(number), 1, marks(&[0])).await.0, 201);
+        gateway.vote_as(&id, name, &key_of(number), marks(&[0])).await;
     }
     assert_eq!(today(&gateway, &admin).await, "close-voting; draft", "everybody has voted");
     act(&olga, Method::POST, "close", json!({"publish": false})).await;

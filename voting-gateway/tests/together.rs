@@ -33,10 +33,9 @@ struct Office {
 
 impl Office {
     async fn open() -> Self {
-        let here = Gateway::with_four_authorities(roomy(), |_| {}).await;
+        let (here, admin) = Gateway::four_with_admin().await;
         let held = Held::new(Arc::clone(&here.state.backend().queue));
         let there = here.another(|backend| backend.queue = Arc::clone(&held) as Arc<dyn BallotQueue>).await;
-        let admin = here.login("admin").await;
         Self { here, there, held, admin }
     }
 

@@ -19,12 +19,12 @@ use voting_core::ids::PartitionId;
 use voting_core::ranking::Ranking;
 use voting_core::seams::{Clock, ManualClock, Store};
 use voting_gateway::Role;
-use voting_gateway::backup::{self, Metadata, Options};
 use voting_gateway::mail::{MailAccountSettings, Post, Security};
 use voting_gateway::testing::smtp::{MailServer, ReceivedMail, Treatment};
 
 use crate::organisers::someone;
 use crate::sealed::draft;
+use crate::support::backup::Backup;
 use crate::support::mailing::{PUBLIC_URL, answer, post, until};
 use crate::support::{Another, Gateway, key_of, roomy};
 
@@ -450,12 +450,8 @@ async fn a_restore_brings_back_the_addresses_and_what_was_mailed() {
     board.set_both(id).await;
     board.expect(id, &[(ANN, KEY), (BEN, KEY)]).await;
 
-    let (folder, backend) = (tempfile::tempdir().unwrap(), board.gateway.state.backend());
-    let (file, genesis) = (folder.path().join("backup"), backend.genesis.digest());
-    let metadata = Metadata { network: backend.genesis.network.clone(), genesis, created_at: board.clock.now(), height: None };
-    backup::create(backend.store.as_ref(), &metadata, [], &file, false).await.unwrap();
     let store: Arc<dyn Store> = Arc::new(MemoryStore::new(board.clock.clone()));
-    backup::restore(store.as_ref(), &file, genesis, Options { overwrite: false, dry_run: false }).await.unwrap();
+    Backup::of(board.gateway.state.backend()).await.restore(store.as_ref()).await;
 
     let restored = board.gateway.another_with_post(post_to(&board.server), |backend| backend.store = store).await;
     let login = json!({"email": ORGANISER, "password": "adminpass"});

@@ -4,11 +4,10 @@ use std::sync::Arc;
 
 use reqwest::Method;
 use serde_json::{Value, json};
-use voting_cluster::EntryStatus;
-use voting_core::entry::{Act, Entry, OfficerAct};
+use voting_core::entry::Act;
 use voting_core::seams::ManualClock;
 
-use crate::support::{Gateway, PATIENCE, key_of};
+use crate::support::{Gateway, expect_problem, key_of};
 
 fn sealed(min_ballots: u64) -> impl FnOnce(&mut Value) {
     move |new| {
@@ -62,16 +61,14 @@ async fn what_nobody_could_reach_is_not_published() {
     let id = gateway.draft(&admin, sealed(4)).await;
     assert_eq!(publish(&id).await.1["code"], "empty_roll");
     assert_eq!(gateway.post(&format!("/elections/{id}/voters"), Some(&admin), voters(&[1, 1, 1])).await.0, 200);
-    let (status, problem) = publish(&id).await;
-    assert_eq!((status, &problem["code"]), (422, &json!("roll_below_min_ballots")), "{problem}");
+    let problem = expect_problem(422, "roll_below_min_ballots", publish(&id).await);
     assert!(problem["detail"].as_str().unwrap().contains("fewer than 4 ballots"), "{problem}");
     // Scores do not express approval, so they cannot give a majority of the roll.
     let options = json!([{"name": "A"}, {"name": "B"}]);
     let mut scores = crate::support::new_election();
     scores.as_object_mut().unwrap().remove("candidates");
     scores["contests"] = json!([{"title": "Rate", "method": "score", "majority": "absolute", "options": options}]);
-    let (status, problem) = gateway.post("/elections", Some(&admin), scores).await;
-    assert_eq!((status, &problem["code"]), (422, &json!("invalid_definition")), "{problem}");
+    let problem = expect_problem(422, "invalid_definition", gateway.post("/elections", Some(&admin), scores).await);
     assert!(problem["detail"].as_str().unwrap().contains("an absolute majority cannot be reached"), "{problem}");
     gateway.stop().await;
 }
@@ -110,14 +107,7 @@ async fn a_roll_from_before_an_upgrade_is_weighed() {
         let id = gateway.draft(&admin, |_| {}).await;
         let path = format!("/elections/{id}");
         assert_eq!(gateway.post(&format!("{path}/voters"), Some(&admin), voters(&[5, 6])).await.0, 200);
-        let (backend, state) = (gateway.state.backend(), gateway.network.replica().state());
-        let election = state.election(id.parse().unwrap()).unwrap();
-        let (sequence, officer) = (election.acts().len() as u32 + 1, backend.officer.public());
-        let act = OfficerAct { chain: state.chain(), election: election.id(), sequence, act: Act::SetRoll { size: 2 }, officer };
-        let old = Entry::act(act, &backend.officer).to_bytes();
-        let decided = gateway.network.replica().watch(old.hash());
-        backend.queue.submit(old).await.unwrap();
-        assert!(matches!(decided.wait(PATIENCE).await, EntryStatus::Final(_)));
+        gateway.act(id.parse().unwrap(), Act::SetRoll { size: 2 }).await;
         assert_eq!(gateway.get(&path, Some(&admin)).await.1.get("roll_weight"), None);
         if with_more {
             let (status, added) = gateway.post(&format!("{path}/voters"), Some(&admin), voters(&[5, 7, 1])).await;

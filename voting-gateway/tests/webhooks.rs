@@ -12,12 +12,11 @@ use voting_cluster::clock::SystemClock;
 use voting_cluster::lock::MemoryLocks;
 use voting_cluster::store::MemoryStore;
 use voting_cluster::{Embedded, EmbeddedConfig};
-use voting_core::codec::Canonical as _;
 use voting_core::seams::{LockManager as _, ManualClock};
 use voting_gateway::api::{ServerTroubles, WebhookDeliveries, WebhookDelivery, WebhookDeliveryState, WebhookState};
-use voting_gateway::backup::{self, Metadata, Options};
 use voting_gateway::{Backend, GatewayState, Server, ServerBuilder};
 
+use crate::support::backup::Backup;
 use crate::support::mailing::until;
 use crate::support::receiver::{Receiver, SECRET_PATH};
 use crate::support::{Gateway, PATIENCE, assert_refused, roomy};
@@ -196,12 +195,8 @@ async fn failures_are_retried_by_the_clock_and_reported_and_a_backup_keeps_them(
     other.shutdown().await.unwrap();
     server.shutdown().await.unwrap();
 
-    let folder = tempfile::tempdir().unwrap();
-    let (file, genesis) = (folder.path().join("backup"), backend.genesis.digest());
-    let metadata = Metadata { network: "Club".to_owned(), genesis, created_at: backend.clock.now(), height: None };
-    backup::create(backend.store.as_ref(), &metadata, Vec::new(), &file, false).await.unwrap();
     let store = Arc::new(MemoryStore::new(Arc::clone(&backend.clock)));
-    backup::restore(&*store, &file, genesis, Options::default()).await.unwrap();
+    Backup::of(&backend).await.restore(&*store).await;
     let server = run(Backend { store, ..backend });
     let webhooks = server.office().webhooks();
     receiver.answer(200);

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 use voting_gateway::Role;
 
 use crate::organisers::{audit_log, someone};
-use crate::support::{Gateway, key_of, marks};
+use crate::support::{Gateway, expect_problem, key_of, marks};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn who_has_died_is_left_out_once_a_second_person_agrees() {
@@ -18,10 +18,8 @@ async fn who_has_died_is_left_out_once_a_second_person_agrees() {
         })
         .await;
     let path = format!("/elections/{id}");
-    let (alice, bob) = (gateway.login("alice").await, gateway.login("bob").await);
-    gateway.certify(&id, &alice, &key_of(1)).await;
-    gateway.certify(&id, &bob, &key_of(2)).await;
-    assert_eq!(gateway.vote(&id, &key_of(1), 1, marks(&[0])).await.0, 201);
+    gateway.certify(&id, &gateway.login("bob").await, &key_of(2)).await;
+    gateway.vote_as(&id, "alice", &key_of(1), marks(&[0])).await;
 
     let ask = async |who: &str, option: u16, reason: &str| {
         gateway.post(&format!("{path}/withdrawals"), Some(who), json!({"contest": 0, "option": option, "reason": reason})).await
@@ -82,8 +80,7 @@ async fn before_the_publication_the_questions_are_changed_instead() {
     let (gateway, admin) = Gateway::with_admin().await;
     let id = gateway.draft(&admin, |_| {}).await;
     let ask = json!({"option": 0, "reason": "Has died"});
-    let (status, problem) = gateway.post(&format!("/elections/{id}/withdrawals"), Some(&admin), ask).await;
-    assert_eq!((status, &problem["code"]), (409, &json!("wrong_phase")), "{problem}");
+    expect_problem(409, "wrong_phase", gateway.post(&format!("/elections/{id}/withdrawals"), Some(&admin), ask).await);
     gateway.stop().await;
 }
 
@@ -95,8 +92,7 @@ async fn an_answer_cannot_be_withdrawn() {
     let id = gateway.open(&admin, |new| (new["candidates"], new["contests"]) = (Value::Null, json!([motion, question]))).await;
     for contest in [0, 1] {
         let request = json!({"contest": contest, "option": 1, "reason": "A mistake"});
-        let (status, refused) = gateway.post(&format!("/elections/{id}/withdrawals"), Some(&admin), request).await;
-        assert_eq!((status, &refused["code"]), (422, &json!("not_a_candidate")), "{refused}");
+        expect_problem(422, "not_a_candidate", gateway.post(&format!("/elections/{id}/withdrawals"), Some(&admin), request).await);
     }
     gateway.stop().await;
 }

@@ -11,7 +11,6 @@ use voting_client::{Audience, Choice, Draft, Majority, Question, VoteDraft};
 use voting_core::count::Edition;
 use voting_core::crypto::HashRng;
 use voting_core::{CountMethodId, Phase};
-use voting_gateway::{PasswordRule, Role};
 
 use super::pair::{HOMES_PART, MEMBERS, PARTNER, PARTNERS_PART, Pair, assert_confirmed, board, member, members, votes};
 use super::site::seen;
@@ -42,10 +41,7 @@ async fn an_election_with_weights_a_group_and_a_late_voter_is_recounted_and_no_o
     let (name, email) = MEMBERS[4];
     let late = format!("Member no;Name;Email;Section\n5;{name};{email};Seniors\n");
     let asked = election.request_late_voters_full(late, "Joined in May").await.unwrap();
-    home.gateway().create_account("olga@example.org", "Olga", "olgapass", &[Role::Admin], PasswordRule::Demo).await.unwrap();
-    let olga = home.client();
-    drop(olga.sign_in("olga@example.org", "olgapass").await.unwrap());
-    olga.office().election(id).agree_to_late_voters(asked.number).await.unwrap();
+    home.administrator("Olga").await.election(id).agree_to_late_voters(asked.number).await.unwrap();
 
     let ballots: [&[&str]; 5] = [&["Ada", "Cyd"], &["Bob", "Cyd"], &["Bob", "Dan"], &["Bob"], &["Ada"]];
     let mut cast = Vec::new();

@@ -12,20 +12,21 @@ use async_trait::async_trait;
 use parking_lot::Mutex;
 use tempfile::TempDir;
 use tokio::net::TcpSocket;
+use voting_client::Office;
 use voting_client::office::Election;
 use voting_client::partner::Partners;
 use voting_cluster::EntryStatus;
-use voting_cluster::clock::SystemClock;
 use voting_cluster::deploy::CopySettings;
-use voting_core::seams::{Clock, ClockReading, KeyClass, StoreKey};
+use voting_core::seams::{KeyClass, StoreKey};
 use voting_core::state::ElectionState;
 use voting_core::{ElectionId, Entry, Phase, SigningKey};
-use voting_gateway::Server;
 use voting_gateway::backup::copy::{CopyPlan, Place, RecoveryKey, open_place};
 use voting_gateway::mail::{Letter, Post, PostError, Postman};
+use voting_gateway::{PasswordRule, Role, Server};
 use voting_gateway_base::secrets::decrypt;
 
 use crate::support::PATIENCE;
+use crate::support::hand_clock::HandClock;
 
 pub(super) struct Site {
     server: Option<Server>,
@@ -49,12 +50,6 @@ pub(super) struct StoredKey {
     pub(super) sealed: String,
 }
 
-/// Runs like the system's clock, and can be put forward.
-pub(super) struct HandClock {
-    system: SystemClock,
-    ahead: Mutex<Duration>,
-}
-
 #[derive(Default)]
 struct Mailbox {
     letters: Mutex<Vec<Letter>>,
@@ -73,7 +68,7 @@ impl Site {
             folder: tempfile::tempdir().unwrap(),
             listen,
             mailbox: Arc::default(),
-            clock: Arc::new(HandClock { system: SystemClock::new(), ahead: Mutex::default() }),
+            clock: Arc::new(HandClock::new()),
             recovery_key: RecoveryKey::generate().unwrap(),
             url: format!("http://{listen}"),
             has_copy: false,
@@ -135,6 +130,15 @@ impl Site {
         self.office().election(id).with_patience(PATIENCE)
     }
 
+    /// Creates an account for another administrator, and signs them in.
+    pub(super) async fn administrator(&self, name: &str) -> Office {
+        let address = format!("{}@example.org", name.to_lowercase());
+        self.gateway().create_account(&address, name, "a password", &[Role::Admin], PasswordRule::Demo).await.unwrap();
+        let client = self.client();
+        drop(client.sign_in(&address, "a password").await.unwrap());
+        client.office()
+    }
+
     pub(super) fn state(&self, id: ElectionId) -> Arc<ElectionState> {
         Arc::clone(self.network().unwrap().replica().state().election(id).unwrap())
     }
@@ -188,23 +192,6 @@ impl Deref for Site {
 
     fn deref(&self) -> &Server {
         self.server.as_ref().expect("the server is running")
-    }
-}
-
-impl HandClock {
-    pub(super) fn advance(&self, by: Duration) {
-        *self.ahead.lock() += by;
-    }
-}
-
-impl Clock for HandClock {
-    fn read(&self) -> ClockReading {
-        let reading = self.system.read();
-        ClockReading { now: reading.now.saturating_add(*self.ahead.lock()), ..reading }
-    }
-
-    fn monotonic(&self) -> Duration {
-        self.system.monotonic() + *self.ahead.lock()
     }
 }
 

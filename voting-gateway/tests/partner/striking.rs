@@ -3,17 +3,13 @@
 use voting_api::{GuardAlarmKind, PartnerName, PartnerStatement};
 use voting_client::office::{Member, WaitsFor};
 use voting_core::{ElectionId, Phase};
-use voting_gateway::{PasswordRule, Role};
 
 use super::pair::{HOMES_PART, Pair, board, members, votes};
 
 /// Has two organisers strike the members with these numbers.
 pub(super) async fn strike(pair: &Pair, id: ElectionId, numbers: &[&str]) {
     let asked = pair.home.election(id).request_strike(numbers.iter().copied(), "Left in May").await.unwrap();
-    pair.home.gateway().create_account("olga@example.org", "Olga", "olgapass", &[Role::Admin], PasswordRule::Demo).await.unwrap();
-    let olga = pair.home.client();
-    drop(olga.sign_in("olga@example.org", "olgapass").await.unwrap());
-    olga.office().election(id).agree_to_strike(asked.number).await.unwrap();
+    pair.home.administrator("Olga").await.election(id).agree_to_strike(asked.number).await.unwrap();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

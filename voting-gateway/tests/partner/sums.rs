@@ -8,7 +8,6 @@ use voting_client::office::Member;
 use voting_client::{Audience, Choice, Draft, ProxyRules, Question, RevoteRule};
 use voting_core::election::Precedence;
 use voting_core::{CountMethodId, ElectionId, Phase};
-use voting_gateway::{PasswordRule, Role};
 
 use super::pair::{PARTNERS_PART, Pair, board, members, votes};
 use super::striking::strike;
@@ -112,11 +111,8 @@ async fn ballots_that_paper_has_replaced_count_like_struck_ones() {
     election.mark_paper(&marked).await.unwrap();
     election.settle_paper_full(None).await.unwrap();
     let figures: FiguresModel = serde_json::from_value(json!({"valid": 4, "blank": 0, "invalid": 0, "votes": [3, 1]})).unwrap();
-    for (address, name) in [("olga@example.org", "Olga"), ("theo@example.org", "Theo")] {
-        pair.home.gateway().create_account(address, name, "tellerpass", &[Role::Admin], PasswordRule::Demo).await.unwrap();
-        let teller = pair.home.client();
-        drop(teller.sign_in(address, "tellerpass").await.unwrap());
-        teller.office().election(id).count_paper_full(0, &figures).await.unwrap();
+    for teller in ["Olga", "Theo"] {
+        pair.home.administrator(teller).await.election(id).count_paper_full(0, &figures).await.unwrap();
     }
 
     let alarm = held_up(&pair, id, id).await;

@@ -2,12 +2,10 @@
 
 use reqwest::Method;
 use serde_json::{Value, json};
-use voting_core::Canonical as _;
-use voting_core::seams::{Clock as _, Condition, KeyClass};
 use voting_gateway::Accounts;
-use voting_gateway::backup::{self, Metadata};
 
 use super::campus::{Campus, person, plain};
+use crate::support::backup::{Backup, lose};
 use crate::support::site::{access, text};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -17,16 +15,12 @@ async fn an_account_follows_its_subject_through_a_new_address_and_a_restore() {
     let moved = || person("erin", json!({"email": "admin@example.com"}));
     assert_eq!(campus.user(moved()).await, user);
 
-    let (backend, folder) = (campus.state.backend(), tempfile::tempdir().unwrap());
-    let (store, genesis, file) = (backend.store.as_ref(), backend.genesis.digest(), folder.path().join("backup"));
-    let metadata = Metadata { network: "campus".into(), genesis, created_at: campus.clock.now(), height: None };
-    backup::create(store, &metadata, [], &file, false).await.unwrap();
+    let backend = campus.state.backend();
+    let backup = Backup::of(backend).await;
     for tag in (0..16).flat_map(|digit| [format!("accounts:{digit:x}"), format!("identity:{digit:x}")]) {
-        for (key, _) in store.list(&tag, KeyClass::Account, "", None, 100).await.unwrap() {
-            store.delete(key, Condition::Any).await.unwrap();
-        }
+        lose(backend.store.as_ref(), &tag).await;
     }
-    backup::restore(store, &file, genesis, backup::Options::default()).await.unwrap();
+    backup.restore(backend.store.as_ref()).await;
     assert_eq!(campus.user(moved()).await, user);
     campus.stop().await;
 }

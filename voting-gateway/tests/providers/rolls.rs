@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::campus::{Campus, person, plain};
 use crate::support::live::Client;
 use crate::support::site::access;
-use crate::support::{key_of, marks};
+use crate::support::{expect_status, key_of, marks};
 
 /// Each voter has another weight, which tells them apart.
 const ROLL: &str = "Member number,E-mail,Weight
@@ -27,12 +27,8 @@ impl<'a> Election<'a> {
     async fn open(campus: &'a Campus) -> Self {
         let admin = campus.login("admin").await;
         let id = campus.draft(&admin, |_| {}).await;
-        let import = campus.http.post(campus.url(&format!("/elections/{id}/voters"))).bearer_auth(&admin);
-        assert_eq!(import.header("content-type", "text/csv").body(ROLL).send().await.unwrap().status(), 200);
-        let credentials = json!({"credentials": [{"label": "1007", "key": key_of(99).public().to_string()}]});
-        for (step, body) in [("credentials", credentials), ("publish", json!({})), ("open", json!({}))] {
-            campus.call(&format!("POST /elections/{id}/{step}"), &admin, body).await.unwrap();
-        }
+        expect_status(200, campus.post_csv(&format!("/elections/{id}/voters"), &admin, ROLL).await);
+        campus.open_with_credentials(&admin, &id, &[json!({"label": "1007", "key": key_of(99).public().to_string()})]).await;
         Self { campus, admin, id }
     }
 

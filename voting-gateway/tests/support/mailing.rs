@@ -20,6 +20,23 @@ pub(crate) fn post(server: &MailServer, account: &MailAccountSettings, retry_aft
     post
 }
 
+/// Returns a configuration for this server that soon tries a mail again.
+pub(crate) fn prompt_post(server: &MailServer) -> Post {
+    post(server, &MailAccountSettings::default(), Duration::from_millis(50))
+}
+
+/// Starts a gateway that sends mail through this server, and returns it with the administrator's access token.
+pub(crate) async fn posting(server: &MailServer) -> (Gateway, String) {
+    let gateway = Gateway::with_post(roomy(), prompt_post(server), |_| {}).await;
+    let admin = gateway.login("admin").await;
+    (gateway, admin)
+}
+
+/// Waits until the server has taken at least so many mails, and returns them.
+pub(crate) async fn received(server: &MailServer, count: usize) -> Vec<ReceivedMail> {
+    until("the mails arrive", async || Some(server.taken()).filter(|mails| mails.len() >= count)).await
+}
+
 pub(crate) fn members(count: usize) -> Vec<String> {
     (0..count).map(|number| format!("member-{number}@example.org")).collect()
 }

@@ -1,8 +1,10 @@
 //! A gateway on an in-memory network, with an HTTP client for it.
 
 mod accounts;
+pub(crate) mod backup;
 pub(crate) mod described;
 pub(crate) mod dovecot;
+pub(crate) mod hand_clock;
 pub(crate) mod held;
 pub(crate) mod intercepted;
 pub(crate) mod lagging;
@@ -376,6 +378,12 @@ impl Gateway {
         self.cast(id, &self.ballot(id, key, sequence, selections).await).await
     }
 
+    /// Signs in as one of [`PEOPLE`], has a key certified, and casts a first ballot with it.
+    pub(crate) async fn vote_as(&self, id: &str, name: &str, key: &SigningKey, selections: Vec<Selection>) -> Value {
+        self.certify(id, &self.login(name).await, key).await;
+        expect_status(201, self.vote(id, key, 1, selections).await)
+    }
+
     pub(crate) async fn cast(&self, id: &str, ballot: &SignedBallot) -> (u16, Value) {
         self.cast_bytes(id, &ballot.to_canonical()).await
     }
@@ -488,6 +496,14 @@ pub(crate) fn new_election() -> Value {
         "title": "Board", "start_date": "2026-01-01T00:00:00Z", "end_date": "2099-01-01T00:00:00Z",
         "candidates": ["Ada", "Grace", "Alan"], "timing": "officer", "secrecy": "open", "results": "voters"
     })
+}
+
+/// Gives a new election these questions in place of its candidates.
+pub(crate) fn asking(contests: Value) -> impl FnOnce(&mut Value) {
+    |new| {
+        new.as_object_mut().unwrap().remove("candidates");
+        new["contests"] = contests;
+    }
 }
 
 pub(crate) fn marks(places: &[u16]) -> Vec<Selection> {
