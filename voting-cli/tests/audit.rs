@@ -14,8 +14,7 @@ fn a_log_is_copied_goes_on_after_a_kill_and_a_change_is_found_out() {
     assert_eq!(first["lines"], first["signed"]);
     let older = admin.path("older.head");
     std::fs::copy(admin.path("log.jsonl.head"), &older).unwrap();
-    let shown = admin.run(&["audit", "show"]).exits(0).stdout;
-    assert!(shown.contains("POST /elections") && shown.contains("done"), "{shown}");
+    admin.run(&["audit", "show"]).exits(0).on_stdout("POST /elections").on_stdout("done");
 
     let network = network.kill_and_restart();
     admin.run(&["login", "--email", "admin@example.com"]).exits(2); // no password on standard input
@@ -31,11 +30,9 @@ fn a_log_is_copied_goes_on_after_a_kill_and_a_change_is_found_out() {
     // Change one word in the copy, then in the gateway's own log.
     let whole = std::fs::read_to_string(&file).unwrap();
     std::fs::write(&file, whole.replacen("done", "gone", 1)).unwrap();
-    let refused = admin_again.run(&["audit", "verify", &copy, "--output", "json"]).exits(5);
-    assert!(refused.stderr.contains("audit_broken"), "{refused:?}");
+    admin_again.run(&["audit", "verify", &copy, "--output", "json"]).exits(5).on_stderr("audit_broken");
     std::fs::write(&file, whole.lines().take(2).map(|line| format!("{line}\n")).collect::<String>()).unwrap();
-    let cut = admin_again.run(&["audit", "verify", &copy]).exits(5);
-    assert!(cut.stderr.contains("its end was cut off"), "{cut:?}");
+    admin_again.run(&["audit", "verify", &copy]).exits(5).on_stderr("its end was cut off");
 
     let data = network.data();
     let stopped = network.stopped();

@@ -103,8 +103,7 @@ fn a_store_that_lost_all_accounts_is_restored_while_the_network_runs() {
     let middle = bytes.len() / 2;
     bytes[middle] ^= 1;
     std::fs::write(&damaged, &bytes).unwrap();
-    let refused = admin.run(&["backup", "restore", text(&damaged), "--config", config]).exits(5);
-    assert!(refused.stderr.contains("damaged.backup: line "), "{}", refused.stderr);
+    admin.run(&["backup", "restore", text(&damaged), "--config", config]).exits(5).on_stderr("damaged.backup: line ");
     assert_eq!(admin.run(&["backup", "verify", text(&damaged)]).code, 5);
     assert_eq!(delete_data(&network), 0, "nothing was written");
 
@@ -189,8 +188,7 @@ fn the_store_of_a_network_in_one_process_is_restored_when_it_does_not_run() {
     let file = alice.path("accounts.backup");
     let data = network.data();
     let create = ["backup", "create", "--data", text(&data), "-o", text(&file), "--output", "json"];
-    let busy = alice.run(&create).exits(1);
-    assert!(busy.stderr.contains("stop it first"), "{}", busy.stderr);
+    alice.run(&create).exits(1).on_stderr("stop it first");
 
     let stopped = network.stopped();
     let made = alice.run(&create).exits(0).json();
@@ -207,8 +205,7 @@ fn the_store_of_a_network_in_one_process_is_restored_when_it_does_not_run() {
     let other = Network::durable();
     let other_data = other.data();
     let _other = other.stopped();
-    let refused = alice.run(&["backup", "restore", text(&file), "--data", text(&other_data)]).exits(2);
-    assert!(refused.stderr.contains("line 1 names the network"), "{}", refused.stderr);
+    alice.run(&["backup", "restore", text(&file), "--data", text(&other_data)]).exits(2).on_stderr("line 1 names the network");
     alice.run(&["backup", "restore", text(&file), "--data", "/nowhere"]).exits(2);
 
     let network = stopped.start();

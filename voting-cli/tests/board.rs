@@ -243,8 +243,7 @@ fn a_witness_cosigns_what_only_grew_and_readers_ask_for_it() {
         "checkpoint_witnesses"
     );
     assert_eq!(stranger.looks(&board, &board.id).exits(3).error_code(), "not_a_witness");
-    let wrong = board.observer.run(&[&verify[..], &["witness.example.org+1+2"]].concat()).exits(2);
-    assert!(wrong.stderr.contains("hexadecimal"), "{wrong:?}");
+    board.observer.run(&[&verify[..], &["witness.example.org+1+2"]].concat()).exits(2).on_stderr("hexadecimal");
 }
 
 #[test]
@@ -255,8 +254,7 @@ fn a_witness_that_remembers_another_history_cosigns_nothing() {
     let remembered = witness.dir().join(&board.id);
     board.forge(&remembered, 1);
     let before = fs::read_to_string(remembered.join("checkpoint")).unwrap();
-    let refused = witness.looks(&board, &board.id).exits(5);
-    assert!(refused.stderr.contains("history_changed") && refused.stderr.contains("is not cosigned"), "{refused:?}");
+    witness.looks(&board, &board.id).exits(5).on_stderr("history_changed").on_stderr("is not cosigned");
     assert_eq!(fs::read_to_string(remembered.join("checkpoint")).unwrap(), before, "it does not forget");
     let dir = board.observer.path("board");
     let copy = ["board", "copy", &board.id, text(&dir), "--witness", &witness.key, "--output", "json"];
@@ -339,8 +337,7 @@ fn a_voter_saves_a_proof_that_holds_without_a_server() {
     alice.run(&save).exits(2); // nothing is overwritten
     let by_title = ["receipt", "proof", "see", "--out", text(&proof), "--force", "--output", "json"];
     assert_eq!(alice.run(&by_title).exits(0).json(), saved);
-    let unknown = alice.run(&["receipt", "proof", &code_held(&bob), "-o", text(&alice.path("other"))]).exits(2);
-    assert!(unknown.stderr.contains("no receipt for"), "{unknown:?}");
+    alice.run(&["receipt", "proof", &code_held(&bob), "-o", text(&alice.path("other"))]).exits(2).on_stderr("no receipt for");
 
     let genesis = board.observer.path("genesis.bin");
     fs::write(&genesis, voting_core::Canonical::to_canonical(&board.network.identity().genesis)).unwrap();
@@ -349,8 +346,7 @@ fn a_voter_saves_a_proof_that_holds_without_a_server() {
     assert_eq!(alice.run(&verify).exits(0).json(), saved);
     assert_eq!(bob.run(&verify).exits(5).error_code(), "not_in_log", "it is for none of his");
     let other = Person::at(&nobody());
-    let nothing_held = other.run(&["receipt", "verify", text(&proof), "--genesis", text(&genesis)]).exits(2);
-    assert!(nothing_held.stderr.contains("no ballot of it is held here"), "{nothing_held:?}");
+    other.run(&["receipt", "verify", text(&proof), "--genesis", text(&genesis)]).exits(2).on_stderr("no ballot of it is held here");
 
     // Each line is needed; signatures beyond a quorum are not.
     let whole = fs::read_to_string(&proof).unwrap();

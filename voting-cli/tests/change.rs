@@ -63,16 +63,14 @@ fn operators_add_an_authority_and_remove_another_while_people_vote() {
 
     let shown = approved(&admin, &network, &file, &["--add", &added], &[0, 2]);
     assert_eq!((&shown["added"][0], &shown["quorum"], &shown["needed"]), (&"authority-4".into(), &4.into(), &3.into()));
-    let few = admin.run(&["cluster", "change", "submit", &file]).exits(3);
-    assert!(few.stderr.contains("2 authorities approve, but the quorum is 3"), "{}", few.stderr);
+    admin.run(&["cluster", "change", "submit", &file]).exits(3).on_stderr("2 authorities approve, but the quorum is 3");
     let stranger = admin.run(&["cluster", "change", "approve", &file, "--key", &key_file(&network, "authority-4")]).exits(2);
     assert!(stranger.stderr.contains("not the key of an authority in office"), "{}", stranger.stderr);
     admin.run(&["cluster", "change", "approve", &file, "--key", &key_file(&network, "authority-3")]).exits(0);
     let mut altered: ApprovedChange = serde_json::from_slice(&std::fs::read(&file).unwrap()).unwrap();
     altered.content.epoch.quorum = 5;
     let other = admin.write("altered.json", serde_json::to_vec(&altered).unwrap());
-    let forged = admin.run(&["cluster", "change", "submit", &other]).exits(2);
-    assert!(forged.stderr.contains("an approval does not hold"), "{}", forged.stderr);
+    admin.run(&["cluster", "change", "submit", &other]).exits(2).on_stderr("an approval does not hold");
     let now = admin.json(&["cluster", "change", "submit", &file]);
     assert!(now["first_height"].as_u64().unwrap() > 1, "{now}");
 
@@ -83,8 +81,7 @@ fn operators_add_an_authority_and_remove_another_while_people_vote() {
     }
     let trusted = bob.json(&["trust"]);
     assert_eq!((&trusted["changes"], trusted["authorities"].as_array().unwrap().len()), (&1.into(), 5));
-    let again = admin.run(&["cluster", "change", "submit", &file]).exits(2);
-    assert!(again.stderr.contains("leads to epoch 1, the next one is 2"), "{}", again.stderr);
+    admin.run(&["cluster", "change", "submit", &file]).exits(2).on_stderr("leads to epoch 1, the next one is 2");
 
     // A founding authority leaves and can be stopped. With another one down, the newcomer's vote is needed.
     let leave = admin.path("leave.json").display().to_string();

@@ -130,8 +130,7 @@ fn certification_authorities_are_needed_for_https_only() {
         Ended::of(command.args(["elections", "list", "--url", url]).output().unwrap())
     };
     without(&nobody()).exits(4);
-    let refused = without(&nobody().replace("http", "https")).exits(1);
-    assert!(refused.stderr.contains("ca-certificates"), "{refused:?}");
+    without(&nobody().replace("http", "https")).exits(1).on_stderr("ca-certificates");
 }
 
 #[test]
@@ -139,8 +138,7 @@ fn signing_in_takes_the_password_from_stdin_or_a_file_and_keeps_a_private_sessio
     let stub = Stub::start();
     let person = Person::at(&stub.url);
     person.run(&["whoami"]).exits(3);
-    let wrong = person.with_stdin("wrong\n", &["login", "--email", "alice@example.com"]).exits(3);
-    assert!(wrong.stderr.contains("invalid_credentials"), "{wrong:?}");
+    person.with_stdin("wrong\n", &["login", "--email", "alice@example.com"]).exits(3).on_stderr("invalid_credentials");
     let file = person.write("password", "alicepass\n");
     let login = person.run(&["login", "--email", "alice@example.com", "--password-file", &file, "--output", "json"]).exits(0);
     assert_eq!(login.json(), support::user());
@@ -193,8 +191,7 @@ fn the_simulator_runs_seeds_and_says_the_same_however_many_at_a_time() {
     let one = simulate(&["--seed", "7"]);
     assert_eq!((&one["seed"], &one["violation"]), (&7.into(), &Value::Null));
     assert_eq!(simulate(&["--seed", "7", "--seeds", "1"])["trace"], one["trace"]);
-    let text = person.run(&["simulate", "--seed", "7"]).exits(0).stdout;
-    assert!(text.contains("No rule was broken.") && text.contains("message lost"), "{text}");
+    person.run(&["simulate", "--seed", "7"]).exits(0).on_stdout("No rule was broken.").on_stdout("message lost");
 }
 
 #[test]
@@ -227,8 +224,7 @@ fn the_simulator_tells_the_story_of_a_run_and_writes_its_events() {
     for (wrong, advice) in
         [(["--liars", "thief=1"], "withholder"), (["--trace", "--shrink"], "--seed"), (["--seeds", "1e9"], "digit")]
     {
-        let ended = person.run(&[&["simulate"][..], &wrong].concat()).exits(2);
-        assert!(ended.stderr.contains(advice), "{ended:?}");
+        person.run(&[&["simulate"][..], &wrong].concat()).exits(2).on_stderr(advice);
     }
 }
 
@@ -250,9 +246,9 @@ fn the_simulator_writes_a_page_that_holds_the_run_and_needs_nothing_else() {
     let partition = told.iter().find(|event| event["kind"] == "partition").unwrap();
     assert!(partition["for_ms"].as_u64() > Some(0) && !partition["nodes"].as_array().unwrap().is_empty(), "{partition}");
 
-    assert!(simulate(&[]).exits(2).stderr.contains("--force"));
+    simulate(&[]).exits(2).on_stderr("--force");
     simulate(&["--force"]).exits(0);
-    assert!(person.run(&["simulate", "--page", "x.html"]).exits(2).stderr.contains("--seed"));
+    person.run(&["simulate", "--page", "x.html"]).exits(2).on_stderr("--seed");
 }
 
 #[test]
@@ -276,8 +272,7 @@ fn the_simulator_finds_what_too_many_liars_break_and_says_how_to_see_it_again() 
     for (wrong, advice) in
         [(["--authorities", "2"], "from 3 to 32"), (["--quorum", "3"], "--authorities"), (["--seeds", "0"], "1..")]
     {
-        let ended = person.run(&[&["simulate"][..], &wrong].concat()).exits(2);
-        assert!(ended.stderr.contains(advice), "{ended:?}");
+        person.run(&[&["simulate"][..], &wrong].concat()).exits(2).on_stderr(advice);
     }
 }
 
@@ -298,8 +293,7 @@ fn a_network_other_than_the_pinned_one_is_refused() {
     let digest = first.state().chain.genesis.digest().to_string();
     let other = second.state().chain.genesis.digest().to_string();
     let person = Person::at(&first.url);
-    let refused = person.run(&["trust", "--genesis", &other]).exits(5);
-    assert!(refused.stderr.contains("nothing was pinned"), "{refused:?}");
+    person.run(&["trust", "--genesis", &other]).exits(5).on_stderr("nothing was pinned");
     assert_eq!(person.json(&["trust", "--genesis", &digest])["genesis"], digest.as_str());
     first.state().chain.genesis.network = "another".to_owned();
     let doctor = person.run(&["doctor", "--output", "json"]).exits(1).json();
@@ -316,18 +310,16 @@ fn bundles_are_verified_offline_and_damage_is_named() {
     let path = person.path("e.bundle").display().to_string();
     let export = person.json(&["export", "Test election 1", "-o", &path]);
     assert_eq!(export["bytes"].as_u64().unwrap(), std::fs::metadata(&path).unwrap().len());
-    assert!(person.run(&["export", "Test election 1", "-o", &path]).exits(2).stderr.contains("--force"));
+    person.run(&["export", "Test election 1", "-o", &path]).exits(2).on_stderr("--force");
 
     let offline = Person::at(&nobody());
     let report = offline.json(&["verify", &path]);
     assert_eq!((&report["summary"]["genesis_pinned"], &report["failure"]), (&Value::Bool(false), &Value::Null));
-    let text = offline.run(&["verify", &path]).exits(0).stdout;
-    assert!(text.contains("Every check holds.") && text.contains("NOT pinned"), "{text}");
+    offline.run(&["verify", &path]).exits(0).on_stdout("Every check holds.").on_stdout("NOT pinned");
     let digest = stub.state().chain.genesis.digest().to_string();
     let pinned = offline.json(&["verify", &path, "--genesis", &digest]);
     assert_eq!(pinned["summary"]["genesis_pinned"], true);
-    let foreign = offline.run(&["verify", &path, "--genesis", &"0".repeat(64)]).exits(5);
-    assert!(foreign.stderr.contains("(genesis) failed"), "{foreign:?}");
+    offline.run(&["verify", &path, "--genesis", &"0".repeat(64)]).exits(5).on_stderr("(genesis) failed");
 
     let mut bytes = bundle(&stub.state().chain, stub.definition.id);
     let middle = bytes.len() / 2;
@@ -339,10 +331,9 @@ fn bundles_are_verified_offline_and_damage_is_named() {
     assert!(damaged.json()["checks"].as_array().unwrap().iter().any(|check| check["outcome"] == "failed"));
     std::fs::write(&path, "something else").unwrap();
     offline.run(&["verify", &path]).exits(5);
-    assert!(offline.run(&["verify", "/nowhere"]).exits(1).stderr.contains("cannot read /nowhere"));
+    offline.run(&["verify", "/nowhere"]).exits(1).on_stderr("cannot read /nowhere");
     // A local read error is not reported as an invalid bundle.
-    let unread = offline.run(&["verify", "/"]).exits(1);
-    assert!(unread.stderr.contains("could not be carried out") && unread.stderr.contains("can be read"), "{unread:?}");
+    let unread = offline.run(&["verify", "/"]).exits(1).on_stderr("could not be carried out").on_stderr("can be read");
     assert!(!unread.stdout.contains("FAILS"), "{unread:?}");
 }
 
@@ -350,7 +341,7 @@ fn bundles_are_verified_offline_and_damage_is_named() {
 fn completions_and_manual_pages_are_made() {
     let person = Person::at(&nobody());
     for shell in ["bash", "zsh", "fish"] {
-        assert!(person.run(&["completions", shell]).exits(0).stdout.contains("voting"));
+        person.run(&["completions", shell]).exits(0).on_stdout("voting");
     }
     let offered = person.run(&["completions", "bash"]).exits(0).stdout.replace("__subcmd", "");
     assert!(offered.contains("voting__voters__add") && !offered.contains("voting__voters__import"));

@@ -298,8 +298,7 @@ fn a_statute_and_single_settings_can_be_given() {
     ] {
         assert_eq!(elected(&report(&person, &file, args)), [winner], "{args:?}");
     }
-    let help = person.run(&["count", "--help"]).exits(0).stdout;
-    assert!(help.contains("21-A M.R.S. §723-A") && help.contains("--tie-order"), "{help}");
+    person.run(&["count", "--help"]).exits(0).on_stdout("21-A M.R.S. §723-A").on_stdout("--tie-order");
 }
 
 #[test]
@@ -575,8 +574,7 @@ fn rounds_go_on_to_programs_that_draw_them() {
     assert_eq!((&rounds["jsonFormatVersion"], &rounds["config"]["contest"]), (&"1".into(), &"Board".into()));
     let surplus = json!([{ "elected": "Ada", "transfers": { "Bob": "26.25000", "exhausted": "1.75000" } }]);
     assert_eq!(rounds["results"][0]["tallyResults"], surplus);
-    let refused = person.run(&["count", &file, "--method", "schulze", "--output", "rctab"]).exits(2);
-    assert!(refused.stderr.contains("another --output"), "{refused:?}");
+    person.run(&["count", &file, "--method", "schulze", "--output", "rctab"]).exits(2).on_stderr("another --output");
 }
 
 #[test]
@@ -585,9 +583,9 @@ fn a_report_goes_to_a_file_and_replaces_none_unasked() {
     let file = person.write("board.blt", BOARD);
     let out = person.path("board.html").display().to_string();
     let count = ["count", &file, "--method", "scottish-stv", "--output", "html", "-o", &out];
-    assert!(person.run(&count).exits(0).stdout.contains("board.html is written: elected: Ada, Bob"));
+    person.run(&count).exits(0).on_stdout("board.html is written: elected: Ada, Bob");
     check_page(&std::fs::read_to_string(&out).unwrap());
-    assert!(person.run(&count).exits(2).stderr.contains("--force"));
+    person.run(&count).exits(2).on_stderr("--force");
     person.run(&[&count[..], &["--force"]].concat()).exits(0);
     let json = person.path("board.json").display().to_string();
     let said = person.run(&["count", &file, "--method", "borda", "--output", "json", "-o", &json]).exits(0).json();
@@ -655,8 +653,7 @@ fn what_users_get_wrong_ends_with_2_and_a_next_step() {
     person.run(&["count", &crowd, "--method", "plurality"]).exits(0);
     let endless = person.write("endless.csv", "");
     File::options().write(true).open(&endless).unwrap().set_len((1 << 30) + 1).unwrap();
-    let error = person.run(&["count", &endless, "--method", "borda"]).exits(2).stderr;
-    assert!(error.contains("more than 1024 MiB") && error.contains("into one line"), "{error}");
+    person.run(&["count", &endless, "--method", "borda"]).exits(2).on_stderr("more than 1024 MiB").on_stderr("into one line");
     let error = person.run(&["elections", "list", "--output", "html"]).exits(2).stderr;
     assert!(error.contains("only `voting count` makes a page") && error.contains("--output table"), "{error}");
 }

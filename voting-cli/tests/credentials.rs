@@ -119,11 +119,9 @@ fn everybody_gets_the_link_with_their_key_once_and_votes_with_it() {
     let (link, voter) = (link_in(&taken[0]), Person::at(&nobody()));
     let voted = voter.json(&["vote", &link, "--choice", "Ada"]);
     assert_eq!((&voted["election"], &voted["new"]), (&json!(id), &json!(true)));
-    let elsewhere = Person::at(&nobody()).run(&["vote", &link, "--choice", "Bob", "--output", "json"]).exits(3);
-    assert!(elsewhere.stderr.contains("already_voted"), "{elsewhere:?}");
-    let mistyped = voter.run(&["vote", &link[..link.len() - 1], "--choice", "Ada"]).exits(2);
-    assert!(mistyped.stderr.contains("a part of it is missing"), "{mistyped:?}");
-    assert!(voter.run(&["login", "--link", &link]).exits(2).stderr.contains("voting vote"));
+    Person::at(&nobody()).run(&["vote", &link, "--choice", "Bob", "--output", "json"]).exits(3).on_stderr("already_voted");
+    voter.run(&["vote", &link[..link.len() - 1], "--choice", "Ada"]).exits(2).on_stderr("a part of it is missing");
+    voter.run(&["login", "--link", &link]).exits(2).on_stderr("voting vote");
 
     // Each reminder reaches every voter who has not voted exactly once.
     for reminder in 1..=2 {
@@ -138,10 +136,9 @@ fn everybody_gets_the_link_with_their_key_once_and_votes_with_it() {
     // No links are sent for an election in which the keys are not registered.
     let other = Authority::new(&network, &server, "17;Eve;eve@example.org\n");
     let stranger = other.open(&admin);
-    let refused = authority.send(&stranger, &[]).exits(3);
-    assert!(refused.stderr.contains("does not know the key of `17`"), "{refused:?}");
+    authority.send(&stranger, &[]).exits(3).on_stderr("does not know the key of `17`");
     let foreign = link.replace(&id, &stranger);
-    assert!(voter.run(&["vote", &foreign, "--choice", "Ada", "--output", "json"]).exits(3).stderr.contains("unknown_voter_key"));
+    voter.run(&["vote", &foreign, "--choice", "Ada", "--output", "json"]).exits(3).on_stderr("unknown_voter_key");
 }
 
 #[test]
@@ -236,8 +233,7 @@ fn sending_waits_out_a_providers_limit_and_keeps_its_own_across_runs() {
     });
     let authority = Authority::new(&network, &server, "email\nann@example.org\nben@example.org\ncy@example.org\n");
     let id = authority.open(&network.person("admin"));
-    let ended = authority.send(&id, &[]).exits(0);
-    assert!(ended.stderr.contains("sending limit is reached: 550 5.4.5"), "{}", ended.stderr);
+    let ended = authority.send(&id, &[]).exits(0).on_stderr("sending limit is reached: 550 5.4.5");
     assert_eq!((ended.json()["sent"].as_u64(), server.taken().len()), (Some(3), 3));
 
     let mut reminder = Running::start(&authority.person, &authority.args(&id, &["--reminder", "--set", "mail.per_day=4"]));

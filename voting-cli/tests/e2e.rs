@@ -19,22 +19,20 @@ fn an_election_from_its_draft_to_a_verified_bundle() {
     let import = ["voters", "import", "-", "--election", id, "--output", "json"];
     assert_eq!(admin.with_stdin(roll, &import).exits(0).json()["added"], 3);
     assert_eq!(admin.with_stdin(roll, &import).exits(0).json()["already"], 3);
-    let bad = admin.with_stdin("email,weight\nnobody,0\n", &import).exits(3);
-    assert!(bad.stderr.contains("line 2"), "{bad:?}");
+    admin.with_stdin("email,weight\nnobody,0\n", &import).exits(3).on_stderr("line 2");
 
     let alice = network.person("alice");
     assert!(!alice.json(&["elections", "list"]).to_string().contains(id), "drafts are nobody's business");
     assert_eq!(admin.json(&["elections", "publish", id])["phase"], "scheduled");
-    let early = alice.run(&["vote", id, "--choice", "Ada"]).exits(3);
-    assert!(early.stderr.contains("it is not open yet"), "{early:?}");
+    alice.run(&["vote", id, "--choice", "Ada"]).exits(3).on_stderr("it is not open yet");
     assert_eq!(admin.json(&["elections", "open", id])["phase"], "open");
 
     let vote = alice.json(&["vote", "Board 2030", "--choice", "Ada"]);
     assert_eq!((&vote["new"], vote["signers"].as_array().unwrap().len() >= 3), (&Value::Bool(true), true));
     assert_eq!(alice.json(&["vote", "Board 2030", "--choice", "Ada"])["new"], false);
-    assert!(alice.run(&["vote", id, "--choice", "Bob"]).exits(3).stderr.contains("the first ballot counts"));
+    alice.run(&["vote", id, "--choice", "Bob"]).exits(3).on_stderr("the first ballot counts");
     let bob = network.person("bob");
-    assert!(bob.run(&["elections", "results", id]).exits(3).stderr.contains("results_hidden"));
+    bob.run(&["elections", "results", id]).exits(3).on_stderr("results_hidden");
     bob.json(&["vote", id, "--blank"]);
     network.person("carol").json(&["vote", id, "--choice", "2"]);
     assert_eq!(alice.json(&["elections", "results", id])["final"], false);
@@ -48,15 +46,14 @@ fn an_election_from_its_draft_to_a_verified_bundle() {
         .map(|o| (o["name"].as_str().unwrap(), o["votes"].as_u64().unwrap(), o["elected"].as_bool().unwrap()))
         .collect();
     assert_eq!(votes, [("Bob", 3, true), ("Ada", 1, false)]);
-    assert!(network.person("bob").run(&["vote", id, "--choice", "Ada"]).exits(3).stderr.contains("closed"));
+    network.person("bob").run(&["vote", id, "--choice", "Ada"]).exits(3).on_stderr("closed");
 
     let bundle = admin.export(id);
     let offline = Person::at(&nobody());
     let report = offline.json(&["verify", &bundle, "--genesis", &network.genesis]);
     assert_eq!(report["summary"]["report"]["contests"][0]["options"][0]["name"], "Bob");
     assert_eq!(report["summary"]["counts"]["ballots"], 3);
-    let own = alice.run(&["verify", &bundle]).exits(0);
-    assert!(own.stderr.contains("is in the bundle"), "{own:?}");
+    alice.run(&["verify", &bundle]).exits(0).on_stderr("is in the bundle");
 
     drop(network); // receipts outlive the servers
     assert_eq!(alice.json(&["receipt", "verify", "Board 2030"])[0]["ballot_checked"], true);
@@ -84,7 +81,7 @@ fn a_cancelled_election_says_why() {
         .to_owned();
     admin.run(&["elections", "publish", &id]).exits(3); // nobody is on the roll
     let alice = network.person("alice");
-    assert!(alice.run(&["elections", "cancel", &id, "--reason", "no"]).exits(3).stderr.contains("voting whoami"));
+    alice.run(&["elections", "cancel", &id, "--reason", "no"]).exits(3).on_stderr("voting whoami");
     let cancelled = admin.json(&["elections", "cancel", &id, "--reason", "The candidate withdrew."]);
     assert_eq!((&cancelled["phase"], &cancelled["cancel_reason"]), (&"cancelled".into(), &"The candidate withdrew.".into()));
 }
@@ -123,8 +120,7 @@ fn an_import_survives_the_death_of_the_network_and_its_own() {
     import.wait_for_receipts(&admin, 600);
     drop(import); // killed
 
-    let done = admin.run(&["import", &file, "--output", "json"]).exits(0);
-    assert!(done.stderr.contains("2 ballots without a clear first preference"), "{done:?}");
+    let done = admin.run(&["import", &file, "--output", "json"]).exits(0).on_stderr("2 ballots without a clear first preference");
     let result = done.json();
     assert_eq!((&result["agrees"], &result["ballots"], &result["left_out"]), (&Value::Bool(true), &2000.into(), &2.into()));
     assert!(result["cast"].as_u64().unwrap() < 1500, "it went on where it was: {result}");
@@ -153,5 +149,5 @@ fn an_import_can_be_done_anew_and_in_part() {
     let alice = network.person("alice");
     alice.run(&import).exits(3);
     std::fs::write(&file, "3 2\n1 4 0\n").unwrap();
-    assert!(admin.run(&["import", &file]).exits(2).stderr.contains("line 2"));
+    admin.run(&["import", &file]).exits(2).on_stderr("line 2");
 }

@@ -44,7 +44,7 @@ fn a_file_is_replaced_only_on_request_and_bad_numbers_are_refused() {
     let generate = ["generate", "blt", "--seed", "9", "--ballots", "50", "--candidates", "3", "-o", &path];
     let done = person.run(&[&generate[..], &["--output", "json"]].concat()).exits(0).json();
     assert_eq!((&done["ballots"], &done["title"]), (&50.into(), &"Invented ward 9".into()));
-    assert!(person.run(&generate).exits(2).stderr.contains("--force"));
+    person.run(&generate).exits(2).on_stderr("--force");
     person.run(&[&generate[..], &["--force"]].concat()).exits(0);
     for (wrong, advice) in
         [(["--seats", "4"], "from 1 to 3"), (["--withdrawn", "3"], "smaller --withdrawn"), (["--seats", "0"], "from 1")]

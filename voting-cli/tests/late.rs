@@ -17,20 +17,17 @@ fn two_people_add_who_was_forgotten() {
     secretary.publish_and_open(&id);
 
     let forgotten = "Member no;Name\n18;Ben Ott\n19;Cleo Oz\n";
-    let fixed = secretary.with_stdin(forgotten, &add).exits(3).stderr;
-    assert!(fixed.contains("wrong_phase") && fixed.contains("voting voters late"), "{fixed}");
+    secretary.with_stdin(forgotten, &add).exits(3).on_stderr("wrong_phase").on_stderr("voting voters late");
     let late = ["voters", "late", "Board 2030"];
-    assert!(secretary.run(&late).exits(0).stdout.contains("Nobody has asked"));
+    secretary.run(&late).exits(0).on_stdout("Nobody has asked");
     let asked = secretary.with_stdin(forgotten, &[&late[..], &["-", "--reason", "Joined in May & June"]].concat()).exits(0).stdout;
     assert!(asked.contains("2 voters: Ben Ott, Cleo Oz") && asked.contains("--agree 1"), "{asked}");
     let alone = secretary.run(&[&late[..], &["--agree", "1"]].concat()).exits(3).stderr;
     assert!(alone.contains("second_person_needed") && alone.contains("ask another organiser"), "{alone}");
     chair.run(&late).exits(3).says("you do not run it").says("voting elections helpers");
     secretary.line("elections helpers Board --add chair@example.org").exits(0).says("<chair@example.org>");
-    let listed = chair.run(&late).exits(0).stdout;
-    assert!(listed.contains("Joined in May & June") && listed.contains("secretary@example.org"), "{listed}");
-    let added = chair.run(&[&late[..], &["--agree", "1"]].concat()).exits(0).stdout;
-    assert!(added.contains("On the roll now: Ben Ott, Cleo Oz"), "{added}");
+    chair.run(&late).exits(0).on_stdout("Joined in May & June").on_stdout("secretary@example.org");
+    chair.run(&[&late[..], &["--agree", "1"]].concat()).exits(0).on_stdout("On the roll now: Ben Ott, Cleo Oz");
 
     let told = |text: &str| text.contains("2 voters were added") && text.contains("Joined in May & June") && !text.contains("Ben");
     let shown = chair.run(&["elections", "show", &id]).exits(0).stdout;
@@ -69,12 +66,10 @@ fn a_ballot_that_was_only_looked_at_binds_nobody_to_a_device() {
     let vote = ["vote", "Board election", "--choice"];
     phone.run(&[&vote[..], &["1", "--sign-only"]].concat()).exits(0);
     laptop.run(&[&vote[..], &["2", "--sign-only"]].concat()).exits(0);
-    let left = phone.run(&["vote", "Board election"]).exits(3).stderr;
-    assert!(left.contains("key_replaced") && left.contains("run the command again with your choices"), "{left}");
+    phone.run(&["vote", "Board election"]).exits(3).on_stderr("key_replaced").on_stderr("run the command again with your choices");
     let cast = phone.run(&[&vote[..], &["1", "--output", "json"]].concat()).exits(0).json();
     assert_eq!(cast["new"], true, "the phone goes on with another key: {cast}");
     let late = laptop.run(&[&vote[..], &["2"]].concat()).exits(3).stderr;
     assert!(late.contains("key_replaced") || late.contains("already_voted"), "{late}");
-    let twice = laptop.run(&[&vote[..], &["2"]].concat()).exits(3).stderr;
-    assert!(twice.contains("already_voted"), "{twice}");
+    laptop.run(&[&vote[..], &["2"]].concat()).exits(3).on_stderr("already_voted");
 }

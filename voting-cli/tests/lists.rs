@@ -34,8 +34,7 @@ fn notes_are_always_printed_and_their_options_give_the_right_roll() {
         told.contains("may vote: `active` (2), `it's resigned` (1)") && told.contains("each of these: Status=active 'St"),
         "{told}"
     );
-    let mistyped = add(&["--keep", "Stauts=active"]).exits(3).stderr;
-    assert!(mistyped.contains("no column is called `Stauts`"), "{mistyped}");
+    add(&["--keep", "Stauts=active"]).exits(3).on_stderr("no column is called `Stauts`");
 
     let options = "--sheet Sheet1 --sheet Sheet2 --column Card=number --keep status=Active --correct Card=K4 Email=di@example.org";
     let options: Vec<&str> = options.split(' ').chain(["--skip", "Status=it's resigned", "--output", "json"]).collect();

@@ -10,13 +10,13 @@ const CLUB: &str = "Member no;Name;Section;Born\n1;Ann Lee;Rowing;1970\n2;Ben Ot
 const CLUB_LATER: &str = "Member no;Name;Section\n1;Ann Lee;Rowing\n2;Ben Ott;Rowing\n4;Dan Roe;Chess\n";
 
 fn import_twice(first: &Person, second: &Person) {
-    assert!(first.run(&["members", "show"]).exits(0).stdout.contains("no member list"));
+    first.run(&["members", "show"]).exits(0).on_stdout("no member list");
     first.with_stdin(CLUB, &["members", "import", "-", "--group-by", "section"]).exits(0).says("not stored");
     let shown = second.with_stdin(CLUB_LATER, &["members", "import", "-", "--dry-run"]).exits(0).stdout;
     for part in ["joined\n  4 Dan Roe", "changed\n  2 Ben Ott: Section `Tennis` → `Rowing`", "left\n  3 Cleo Oz"] {
         assert!(shown.contains(part), "{shown}");
     }
-    assert!(first.run(&["members", "show"]).exits(0).stdout.contains("Section=Tennis"));
+    first.run(&["members", "show"]).exits(0).on_stdout("Section=Tennis");
     second.with_stdin("Member no;Name\n1;Ann\n1;Ben\n", &["members", "import", "-"]).exits(3).says("line 3");
     second.with_stdin(CLUB_LATER, &["members", "import", "-"]).exits(0);
 }

@@ -200,26 +200,23 @@ fn a_ballot_says_what_the_contest_asks_for() {
     let (admin, [alice, bob, _]) = (network.person("admin"), voters(&network));
     let ranked = open(&admin, CountMethodId::ScottishStv, "2", &[]);
     let wrong = |person: &Person, args: &[&str], hint: &str| {
-        let ended = person.run(&[&["vote", &ranked], args].concat()).exits(2);
-        assert!(ended.stderr.contains(hint), "{ended:?}");
+        person.run(&[&["vote", &ranked], args].concat()).exits(2).on_stderr(hint);
     };
     wrong(&alice, &["--choice", "Ada"], "--rank NAME");
     wrong(&alice, &["--score", "Ada=3"], "--rank NAME");
     wrong(&alice, &["--rank", "Ada", "--rank", "Ada"], "`Ada` is ranked twice");
     wrong(&alice, &["--rank", "Ada=Bob"], "share a rank");
     wrong(&alice, &["--rank", "Eve"], "`Eve` is not an option");
-    assert!(alice.run(&["elections", "show", &ranked]).exits(0).stdout.contains("rank 1 to 4, the best first"));
-    let vote = alice.run(&["vote", &ranked, "--rank", "2", "--rank", "Dot"]).exits(0);
-    assert!(vote.stderr.contains("1. Bob, 2. Dot"), "{vote:?}");
+    alice.run(&["elections", "show", &ranked]).exits(0).on_stdout("rank 1 to 4, the best first");
+    alice.run(&["vote", &ranked, "--rank", "2", "--rank", "Dot"]).exits(0).on_stderr("1. Bob, 2. Dot");
 
     let scored = open(&admin, CountMethodId::Score, "1", &["--max-score", "10"]);
-    let wrong = bob.run(&["vote", &scored, "--score", "Ada=11"]).exits(2);
-    assert!(wrong.stderr.contains("the score 11, the highest is 10"), "{wrong:?}");
-    assert!(bob.run(&["vote", &scored, "--score", "Ada"]).exits(2).stderr.contains("is not in the form NAME=3"));
+    bob.run(&["vote", &scored, "--score", "Ada=11"]).exits(2).on_stderr("the score 11, the highest is 10");
+    bob.run(&["vote", &scored, "--score", "Ada"]).exits(2).on_stderr("is not in the form NAME=3");
     bob.json(&["vote", &scored, "--score", "Ada=10"]);
 
     let tied = open(&admin, CountMethodId::Schulze, "1", &[]);
-    assert!(bob.run(&["vote", &tied, "--rank", "Ada=Bob", "--rank", "Dot"]).exits(0).stderr.contains("1. Ada = Bob, 2. Dot"));
+    bob.run(&["vote", &tied, "--rank", "Ada=Bob", "--rank", "Dot"]).exits(0).on_stderr("1. Ada = Bob, 2. Dot");
 
     let motion = open(&admin, CountMethodId::Plurality, "1", &["--majority", "two-thirds", "--quorum", "70"]);
     alice.json(&["vote", &motion, "--choice", "Ada"]);
@@ -256,6 +253,6 @@ fn a_file_of_rankings_is_counted_alike_here_and_by_the_authorities() {
     let tied = admin.json(&["import", &motion, "--method", "plurality"]);
     let elected = tied["options"].as_array().unwrap().iter().any(|option| option["elected"] == true);
     assert_eq!((&tied["agrees"], elected), (&Value::Bool(true), false), "{tied}");
-    assert!(admin.run(&["import", &file, "--method", "score"]).exits(2).stderr.contains("cannot be counted by score"));
-    assert!(admin.run(&["import", &file, "--method", "coin"]).exits(2).stderr.contains("instant-runoff"));
+    admin.run(&["import", &file, "--method", "score"]).exits(2).on_stderr("cannot be counted by score");
+    admin.run(&["import", &file, "--method", "coin"]).exits(2).on_stderr("instant-runoff");
 }

@@ -15,8 +15,7 @@ fn a_typo_is_corrected_and_an_old_link_votes_in_the_replacement() {
     let link = links["links"][0]["link"].as_str().unwrap();
 
     let correct = |rest: &[&str]| secretary.run(&[&["elections", "correct", old.as_str()][..], rest].concat());
-    let twice = correct(&["--from", "Borad", "--to", "Board"]).exits(2).stderr;
-    assert!(twice.contains("occurs 2 times, in the title and question 1"), "{twice}");
+    correct(&["--from", "Borad", "--to", "Board"]).exits(2).on_stderr("occurs 2 times, in the title and question 1");
     correct(&["--from", "Borad", "--to", "Board", "--all"]).exits(0);
     correct(&["--from", "Bbo", "--to", "Bob"]).exits(0);
     let shown = secretary.run(&["elections", "show", &old]).exits(0).stdout;
@@ -30,8 +29,7 @@ fn a_typo_is_corrected_and_an_old_link_votes_in_the_replacement() {
     secretary.run(&["elections", "apply", &mended]).exits(0).says("Nothing to change");
 
     let replace = ["elections", "replace", old.as_str(), "--reason", "Cyd was missing.", "--output", "json"];
-    let draft = secretary.run(&replace).exits(0);
-    assert!(draft.stderr.contains("goes on until you announce"), "{}", draft.stderr);
+    let draft = secretary.run(&replace).exits(0).on_stderr("goes on until you announce");
     let new = draft.json()["id"].as_str().unwrap().to_owned();
     secretary.run(&["elections", "publish", &new]).exits(0).says("cancels the earlier one");
     secretary.run(&["elections", "open", &new]).exits(0);

@@ -11,8 +11,7 @@ fn each_voter_is_told_the_names_in_an_order_drawn_for_them() {
     let admin = network.person("admin");
     let candidates = NAMES.iter().flat_map(|name| ["--candidate", name]);
     let create = ["elections", "create", "--title", TITLE, "--open", "--order", "drawn"];
-    let shown = admin.run(&create.into_iter().chain(candidates).collect::<Vec<_>>()).exits(0).stdout;
-    assert!(shown.contains("in random order"), "{shown}");
+    admin.run(&create.into_iter().chain(candidates).collect::<Vec<_>>()).exits(0).on_stdout("in random order");
     admin.with_stdin("email\nalice@example.com\nbob@example.com\n", &["voters", "import", "-", "--election", TITLE]).exits(0);
     admin.publish_and_open(TITLE);
 

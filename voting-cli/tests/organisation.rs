@@ -9,7 +9,7 @@ fn only_the_given_details_change_and_they_survive_a_crash() {
     let server = Server::start("");
     let admin = server.administrator("secretary@example.org");
     let set = |options: &[&str]| admin.run(&[&["organisation", "set"], options].concat());
-    assert!(admin.run(&["organisation", "show"]).exits(0).stdout.contains("Nothing is set yet"));
+    admin.run(&["organisation", "show"]).exits(0).on_stdout("Nothing is set yet");
     set(&[]).exits(2);
     set(&["--name", "Rowing Club", "--phone", "01632 960123", "--address", "1 Quay", "--address", "Thornbury"]).exits(0);
     set(&["--phone", "", "--logo", LOGO]).exits(0);

@@ -24,16 +24,14 @@ fn two_tellers_count_the_paper_across_restarts() {
     let marked =
         ann.run(&["paper", "mark", "Meeting", "--voter", "1", "--voter", "2", "--voter", "3", "--voter", "4"]).exits(0).stdout;
     assert!(marked.contains("Member Two") && marked.contains("Marked 4 voters"), "{marked}");
-    let unknown = ann.with_stdin("\r\nnot a code\r\n", &["paper", "mark", &id, "--file", "-"]).exits(3).stderr;
-    assert!(unknown.contains("paper_code_mistyped"), "{unknown}");
+    ann.with_stdin("\r\nnot a code\r\n", &["paper", "mark", &id, "--file", "-"]).exits(3).on_stderr("paper_code_mistyped");
     assert_eq!(ben.json(&["paper", "unmark", &id, "--voter", "4"])["marked"], 3);
     assert_eq!(ann.json(&["paper", "status", &id, "--search", "four"])[0]["marked"], false);
-    let closed = ann.run(&["elections", "close", &id]).exits(0).stderr;
-    assert!(closed.contains("settle who voted on paper") && closed.contains("voting paper settle"), "{closed}");
+    ann.run(&["elections", "close", &id]).exits(0).on_stderr("settle who voted on paper").on_stderr("voting paper settle");
     ann.run(&["elections", "show", &id]).exits(0).says("0 of 4 voters online");
 
     let server = server.kill_and_restart();
-    assert!(ann.run(&["paper", "settle", &id]).exits(0).stdout.contains("voting paper count"));
+    ann.run(&["paper", "settle", &id]).exits(0).on_stdout("voting paper count");
     let count = ["paper", "count", &id, "--question", "treasurer", "--votes"];
     let entered = ann.run(&[&count[..], &["Ada=2", "--blank", "1"]].concat()).exits(0);
     assert!(
@@ -41,10 +39,10 @@ fn two_tellers_count_the_paper_across_restarts() {
         "{}",
         entered.stderr
     );
-    assert!(ben.run(&[&count[..], &["Ada=4"]].concat()).exits(3).stderr.contains("paper_exceeds"));
-    assert!(ben.run(&[&count[..], &["Eve=1"]].concat()).exits(2).stderr.contains("1 Ada, 2 Bob"));
+    ben.run(&[&count[..], &["Ada=4"]].concat()).exits(3).on_stderr("paper_exceeds");
+    ben.run(&[&count[..], &["Eve=1"]].concat()).exits(2).on_stderr("1 Ada, 2 Bob");
     ben.run(&[&count[..], &["Abstain=1"]].concat()).exits(2).says("with --blank");
-    assert!(ben.run(&[&count[..], &["Ada=3"]].concat()).exits(0).stdout.contains("differ"));
+    ben.run(&[&count[..], &["Ada=3"]].concat()).exits(0).on_stdout("differ");
 
     let _server = server.kill_and_restart();
     let agreed = ben.json(&[&count[..], &["ada=2", "--blank", "1"]].concat());
@@ -52,8 +50,7 @@ fn two_tellers_count_the_paper_across_restarts() {
     assert!(!agreed.to_string().contains('@'), "these accounts are named by their addresses: {agreed}");
     let rankings = ["paper", "count", &id, "--question", "2", "--file", "-"];
     ann.with_stdin("Rank 1,Rank 2\nDee,Cyd\nCyd,\nDee,Cyd\n", &rankings).exits(0);
-    let done = ben.with_stdin("2: Dee > Cyd\n1: Cyd\n", &rankings).exits(0).stdout;
-    assert!(done.contains("agree") && done.contains("The paper ballots are counted"), "{done}");
+    ben.with_stdin("2: Dee > Cyd\n1: Cyd\n", &rankings).exits(0).on_stdout("agree").on_stdout("The paper ballots are counted");
 
     eventually("the election goes on by itself", || ann.json(&["elections", "show", &id])["phase"] == "published");
     let result = ann.json(&["elections", "results", &id]);

@@ -78,11 +78,9 @@ fn a_configuration_that_says_nothing_is_named() {
     let somebody = Person::at("http://localhost:1");
     let path = somebody.path("voting.toml");
     let list = ["people", "list", "--config", path.to_str().unwrap()];
-    let missing = somebody.run(&list).exits(2).stderr;
-    assert!(missing.contains("voting.toml"), "{missing}");
+    somebody.run(&list).exits(2).on_stderr("voting.toml");
     std::fs::write(&path, "officer_key = \"officer.key\"\n").unwrap();
-    let incomplete = somebody.run(&list).exits(2).stderr;
-    assert!(incomplete.contains("missing"), "{incomplete}");
+    somebody.run(&list).exits(2).on_stderr("missing");
     let dir = somebody.path("server");
     somebody.run(&["serve", "--init", dir.to_str().unwrap()]).exits(0);
     let never = somebody.run(&["people", "list", "--config", dir.join("voting.toml").to_str().unwrap()]).exits(4).stderr;

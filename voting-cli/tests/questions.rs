@@ -55,7 +55,7 @@ fn yes_and_a_script_do_without_a_question() {
         let cancel = cancel(title);
         let mut line: Vec<&str> = cancel.iter().map(String::as_str).collect();
         if title == "Board election" {
-            assert!(typed(&admin, &line, &[(QUESTION, "\n")]).exits(2).stdout.contains("no result"));
+            typed(&admin, &line, &[(QUESTION, "\n")]).exits(2).on_stdout("no result");
             line.push("--yes");
             assert!(!typed(&admin, &line, &[]).exits(0).stdout.contains(QUESTION));
         } else {
@@ -77,7 +77,7 @@ fn a_ballot_is_cast_after_a_yes() {
 
     // A terminal shows local time; a script gets a machine-readable timestamp.
     let again = ["vote", "Test", "--choice", "Bob"];
-    assert!(person.run(&again).exits(3).stderr.contains("Z, and in this election"));
+    person.run(&again).exits(3).on_stderr("Z, and in this election");
     let refused = typed(&person, &again, &[]).exits(3).stdout;
     assert!(refused.contains("you voted at ") && !refused.contains("Z, and in this election"), "{refused}");
 }
@@ -107,8 +107,7 @@ fn who_is_too_early_hears_at_once_until_when() {
     let refused = admin.run(&["elections", "open", TITLE]).exits(3).stderr;
     assert!(refused.contains("too_early") && refused.contains("2031-05-01T12:00:00Z"), "{refused}");
     assert!(refused.contains("opens and closes by itself"), "{refused}");
-    let seen = typed(&admin, &["elections", "open", TITLE, "--yes"], &[]).exits(3).stdout;
-    assert!(seen.contains("12:00 UTC on Thursday 1 May 2031"), "{seen}");
+    typed(&admin, &["elections", "open", TITLE, "--yes"], &[]).exits(3).on_stdout("12:00 UTC on Thursday 1 May 2031");
 }
 
 #[test]

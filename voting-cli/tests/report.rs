@@ -96,7 +96,7 @@ fn a_server_that_does_not_start_is_reported_with_its_journal() {
     assert!(report["logs"][0]["lines"][0].as_str().unwrap().contains("--unit=voting.service"), "{report:#}");
     assert!(report["findings"].to_string().contains("line 2"), "{report:#}");
 
-    assert!(operator.run(&["doctor", "--report", &config]).exits(2).stderr.contains("is there already"));
+    operator.run(&["doctor", "--report", &config]).exits(2).on_stderr("is there already");
     let new = operator.path("new.json").display().to_string();
-    assert!(operator.run(&["doctor", "--report", &new, "--log", "missing.log"]).exits(2).stderr.contains("missing.log"));
+    operator.run(&["doctor", "--report", &new, "--log", "missing.log"]).exits(2).on_stderr("missing.log");
 }

@@ -166,8 +166,7 @@ fn three_of_five_trustees_open_what_the_voters_have_sealed() {
     let other = stranger.path("other.key").to_str().unwrap().to_owned();
     stranger.run(&["trustee", "keygen", &other]).exits(0);
     stranger.run(&["trustee", "keygen", &other]).exits(1);
-    let refused = stranger.run(&["trustee", "ceremony", &shed.id, "--key", &other, "--yes"]).exits(1);
-    assert!(refused.stderr.contains("trustee"), "{refused:?}");
+    stranger.run(&["trustee", "ceremony", &shed.id, "--key", &other, "--yes"]).exits(1).on_stderr("trustee");
     shed.run(1, "ceremony", &["--yes", "--once"]).exits(0);
     assert_eq!(shed.sealing()["waits_for"], json!([2, 3, 4, 5]));
     shed.run(1, "check", &[]).exits(1);
@@ -223,8 +222,7 @@ fn three_of_five_trustees_open_what_the_voters_have_sealed() {
     shed.run(5, "decrypt", &["--yes"]).exits(0).says("nothing more is needed from you");
 
     // A result with three voters reveals much about each, so the organiser is warned before publishing it.
-    let seen = typed(&shed.admin, &["elections", "close", &shed.id], &[("[y/N] ", "y\n")]).exits(0).stdout;
-    assert!(seen.contains("Only 3 people voted"), "{seen}");
+    typed(&shed.admin, &["elections", "close", &shed.id], &[("[y/N] ", "y\n")]).exits(0).on_stdout("Only 3 people voted");
     let result = alice.json(&["elections", "results", &shed.id]);
     let votes: Vec<_> =
         result["contests"][0]["options"].as_array().unwrap().iter().map(|line| (&line["name"], &line["votes"])).collect();
@@ -279,8 +277,7 @@ fn a_ceremony_goes_on_without_trustees_who_do_not_come() {
     shed.network.person("alice").run(&["vote", &shed.id, "--choice", "Yes"]).exits(0);
     shed.admin.run(&["elections", "close", &shed.id]).exits(0);
     // One ballot: its sum would be the vote itself.
-    let refused = shed.run(1, "decrypt", &["--yes"]).exits(3);
-    assert!(refused.stderr.contains("ballots"), "{refused:?}");
+    shed.run(1, "decrypt", &["--yes"]).exits(3).on_stderr("ballots");
 }
 
 #[test]
@@ -311,7 +308,7 @@ fn credentials_made_elsewhere_vote_without_accounts_and_nobody_votes_for_the_oth
     fs::write(&labels, "a\nb\na\n").unwrap();
     let other = authority.path("other");
     let twice = ["voters", "credentials", "--file", labels.to_str().unwrap(), "-o", other.to_str().unwrap()];
-    assert!(authority.run(&twice).exits(2).stderr.contains("`a` cannot be a label"));
+    authority.run(&twice).exits(2).on_stderr("`a` cannot be a label");
 
     let trustees = demo_trustees(&network.url);
     let mut create =

@@ -44,7 +44,7 @@ fn rankings_are_secret_by_default_and_can_be_withdrawn_from_and_exported() {
     run(&chair, "elections withdraw Board --agree 1");
     let (blt, bundle) = (secretary.path("board.blt").display().to_string(), secretary.path("board.bundle").display().to_string());
     let export = ["export", "Board", "--format", "blt", "-o", &blt];
-    assert!(secretary.run(&export).exits(2).stderr.contains("until they are mixed"));
+    secretary.run(&export).exits(2).on_stderr("until they are mixed");
 
     secretary.run(&["elections", "close", "Board"]).exits(0).says("is tallied").says("could reveal how individuals voted");
     secretary.run(&["elections", "close", "Board", "--hold-revealing"]).exits(0).says("is tallied").says("publish-result");

@@ -69,8 +69,7 @@ fn what_one_process_has_kept_goes_on_in_processes_of_their_own() {
     assert_eq!((&winner["name"], &winner["votes"]), (&Value::from("Ada Lovelace"), &Value::from(1)), "{result}");
     alice.run(&["receipt", "verify"]).exits(0);
 
-    let again = admin.run(&["dev", "--port", "0", "--data", text(&data)]).exits(1);
-    assert!(again.stderr.contains("was moved to"), "{again:?}");
+    admin.run(&["dev", "--port", "0", "--data", text(&data)]).exits(1).on_stderr("was moved to");
     drop(stopped); // also deletes its folder
 }
 

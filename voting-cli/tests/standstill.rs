@@ -26,8 +26,7 @@ fn the_doctor_says_since_when_nothing_is_decided_and_when_it_goes_on() {
     let found = decides(&admin);
     assert!(found["detail"].as_str().unwrap().contains("nothing has been decided since 20"), "{found}");
     let config = network.config(Part::Authority(0)).display().to_string();
-    let status = admin.run(&["cluster", "status", "--config", &config]).exits(4);
-    assert!(status.stderr.contains("authorities are alive, a quorum is 3"), "{status:?}");
+    admin.run(&["cluster", "status", "--config", &config]).exits(4).on_stderr("authorities are alive, a quorum is 3");
     let absent = admin.finding("authorities", &["--config", &config]);
     assert!(absent["fix"].as_str().unwrap().contains("authority-2, authority-3"), "{absent}");
 

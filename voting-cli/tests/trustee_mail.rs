@@ -17,7 +17,6 @@ fn an_organiser_gives_and_removes_addresses() {
     }
     let shown = run(&["--address", "Ben Ott=", "--output", "json"]).exits(0).json();
     assert_eq!((shown["trustees"][0]["language"].as_str(), shown["trustees"][1].get("email")), (Some("es"), None));
-    assert!(run(&["--address", "ann@example.org"]).exits(2).stderr.contains("Ann Lee=ann@example.org"));
-    let unknown = run(&["--again", "Ann"]).exits(3).stderr;
-    assert!(unknown.contains("they are Ann Lee, Ben Ott"), "{unknown}");
+    run(&["--address", "ann@example.org"]).exits(2).on_stderr("Ann Lee=ann@example.org");
+    run(&["--again", "Ann"]).exits(3).on_stderr("they are Ann Lee, Ben Ott");
 }

@@ -32,8 +32,7 @@ fn a_vote_is_recorded_once_and_its_receipt_is_verified_offline() {
 
     let again = person.run(&ADA).exits(0).json();
     assert_eq!((&again["new"], &again["ballot_hash"]), (&Value::Bool(false), &vote["ballot_hash"]));
-    let changed = person.run(&BOB).exits(3);
-    assert!(changed.stderr.contains("already_voted"), "{changed:?}");
+    person.run(&BOB).exits(3).on_stderr("already_voted");
     assert_eq!(stub.ballots_received().len(), 1, "the answer was known without asking again");
 
     let code = vote["code"].as_str().unwrap();
@@ -44,8 +43,7 @@ fn a_vote_is_recorded_once_and_its_receipt_is_verified_offline() {
     person.run(&["receipt", "verify", "0000-0000"]).exits(2);
 
     let path = person.export("Test election 1");
-    let verified = person.run(&["verify", &path]).exits(0);
-    assert!(verified.stderr.contains(&format!("your ballot {code} is in the bundle")), "{verified:?}");
+    person.run(&["verify", &path]).exits(0).on_stderr(&format!("your ballot {code} is in the bundle"));
 }
 
 #[test]
@@ -53,11 +51,10 @@ fn a_ballot_may_be_signed_here_and_sent_from_elsewhere() {
     let stub = Stub::start();
     let person = Person::signed_in(&stub);
     let sign = ["vote", "Test election 1", "--choice", "Ada", "--sign-only"];
-    let signed = person.run(&sign).exits(0);
-    assert!(signed.stderr.contains("signed and not sent"), "{signed:?}");
+    let signed = person.run(&sign).exits(0).on_stderr("signed and not sent");
     assert_eq!(person.run(&sign).exits(0).stdout, signed.stdout, "the same bytes again");
     assert_eq!(stub.ballots_received().len(), 0);
-    assert!(person.run(&BOB).exits(6).stderr.contains("settle that one first"));
+    person.run(&BOB).exits(6).on_stderr("settle that one first");
 
     person.run(&ADA).exits(0);
     let body: Value = serde_json::from_str(&signed.stdout).unwrap();
@@ -75,7 +72,7 @@ fn a_damaged_receipt_proves_nothing() {
     let last = bytes.len() - 1;
     bytes[last] ^= 1;
     std::fs::write(path, &bytes).unwrap();
-    assert!(person.run(&["receipt", "verify"]).exits(5).stderr.contains("is not valid"));
+    person.run(&["receipt", "verify"]).exits(5).on_stderr("is not valid");
     person.run(&ADA).exits(5);
     let file = person.write("receipt", &bytes);
     person.run(&["receipt", "verify", &file]).exits(5);
@@ -123,8 +120,7 @@ fn an_unknown_outcome_is_settled_by_running_the_command_again() {
     assert!(before >= 2, "sent {before} times");
     stub.state().faults.clear();
 
-    let other = person.run(&BOB).exits(6);
-    assert!(other.stderr.contains("settle that one first"), "{other:?}");
+    person.run(&BOB).exits(6).on_stderr("settle that one first");
     assert_eq!(stub.ballots_received().len(), before, "no second ballot while the first is in doubt");
 
     let settled = person.json(&["vote", "Test election 1"]);
@@ -137,8 +133,7 @@ fn a_ballot_that_was_never_taken_is_not_in_doubt_elsewhere() {
     let stub = Stub::start();
     let person = Person::signed_in(&stub);
     stub.fault(&vec![Fault::Busy(503, 60); 4]);
-    let busy = person.run(&[&ADA[..], &["--wait", "1"]].concat()).exits(4);
-    assert!(busy.stderr.contains("did not take it"), "{busy:?}");
+    person.run(&[&ADA[..], &["--wait", "1"]].concat()).exits(4).on_stderr("did not take it");
     stub.state().faults.clear();
     person.run(&ADA).exits(0);
     assert_eq!(same_bytes(&stub), 2);
@@ -161,8 +156,7 @@ fn a_receipt_for_another_ballot_is_evidence_and_no_vote() {
     let stub = Stub::start();
     let person = Person::signed_in(&stub);
     stub.fault(&[Fault::ForeignReceipt]);
-    let lie = person.run(&ADA).exits(5);
-    assert!(lie.stderr.contains("does not prove it"), "{lie:?}");
+    person.run(&ADA).exits(5).on_stderr("does not prove it");
     assert_eq!(person.files("1.bad-receipt").len(), 1);
     assert!(person.files("1.receipt").is_empty());
     person.run(&ADA).exits(0);
@@ -220,10 +214,9 @@ fn a_session_that_the_server_ended_is_forgotten() {
             .replace("refresh-1", "refresh-0"),
     )
     .unwrap();
-    let ended = person.run(&["whoami"]).exits(3);
-    assert!(ended.stderr.contains("has ended") && ended.stderr.contains("voting login"), "{ended:?}");
+    person.run(&["whoami"]).exits(3).on_stderr("has ended").on_stderr("voting login");
     assert!(person.files("session.json").is_empty());
-    assert!(person.run(&ADA).exits(3).stderr.contains("nobody is signed in"));
+    person.run(&ADA).exits(3).on_stderr("nobody is signed in");
 }
 
 #[test]
@@ -237,8 +230,7 @@ fn the_voters_key_is_private_and_stays_here() {
     assert!(stub.state().puts.iter().all(|body| !String::from_utf8_lossy(body).contains(secret.trim())));
 
     let elsewhere = Person::signed_in(&stub);
-    let other = elsewhere.run(&ADA).exits(3);
-    assert!(other.stderr.contains("key_already_certified"), "{other:?}");
+    elsewhere.run(&ADA).exits(3).on_stderr("key_already_certified");
 }
 
 #[test]

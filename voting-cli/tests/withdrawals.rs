@@ -10,21 +10,16 @@ fn two_people_leave_somebody_out_of_the_count() {
     secretary.with_stdin("Member no;Name\n17;Ann Lee\n", &["voters", "add", &id, "-"]).exits(0);
     let withdraw = ["elections", "withdraw", "Board 2031"];
     let died = ["--candidate", "ada", "--reason", "Ada has died & is missed"];
-    let early = secretary.run(&[&withdraw[..], &died].concat()).exits(3).stderr;
-    assert!(early.contains("wrong_phase"), "{early}");
+    secretary.run(&[&withdraw[..], &died].concat()).exits(3).on_stderr("wrong_phase");
     secretary.publish_and_open(&id);
 
-    assert!(secretary.run(&withdraw).exits(0).stdout.contains("Nobody has asked"));
+    secretary.run(&withdraw).exits(0).on_stdout("Nobody has asked");
     let unknown = secretary.run(&[&withdraw[..], &["--candidate", "Eve", "--reason", "Has died"]].concat()).exits(2).stderr;
     assert!(unknown.contains("1 Ada, 2 Bob, 3 Cyd"), "{unknown}");
-    let asked = secretary.run(&[&withdraw[..], &died].concat()).exits(0).stdout;
-    assert!(asked.contains("Ada") && asked.contains("--agree 1"), "{asked}");
-    let alone = secretary.run(&[&withdraw[..], &["--agree", "1"]].concat()).exits(3).stderr;
-    assert!(alone.contains("second_person_needed"), "{alone}");
-    let listed = chair.run(&withdraw).exits(0).stdout;
-    assert!(listed.contains("Ada has died & is missed") && listed.contains("secretary@example.org"), "{listed}");
-    let done = chair.run(&[&withdraw[..], &["--agree", "1"]].concat()).exits(0).stdout;
-    assert!(done.contains("Ada is left out of the count"), "{done}");
+    secretary.run(&[&withdraw[..], &died].concat()).exits(0).on_stdout("Ada").on_stdout("--agree 1");
+    secretary.run(&[&withdraw[..], &["--agree", "1"]].concat()).exits(3).on_stderr("second_person_needed");
+    chair.run(&withdraw).exits(0).on_stdout("Ada has died & is missed").on_stdout("secretary@example.org");
+    chair.run(&[&withdraw[..], &["--agree", "1"]].concat()).exits(0).on_stdout("Ada is left out of the count");
 
     let told = |text: &str| text.contains("Ada was left out of the count at ") && text.contains("Ada has died & is missed");
     let shown = chair.run(&["elections", "show", &id]).exits(0).stdout;
@@ -36,11 +31,10 @@ fn two_people_leave_somebody_out_of_the_count() {
     let verified = secretary.run(&["verify", &bundle]).exits(0).stdout;
     assert!(told(&verified), "{verified}");
     let ballots = secretary.path("board.blt").display().to_string();
-    let exported = secretary.run(&["export", &id, "--format", "blt", "-o", &ballots]).exits(0).stdout;
-    assert!(exported.contains("--withdrawn Ada"), "{exported}");
+    secretary.run(&["export", &id, "--format", "blt", "-o", &ballots]).exits(0).on_stdout("--withdrawn Ada");
     assert_eq!(std::fs::read_to_string(&ballots).unwrap().lines().nth(1), Some("-1"), "Ada is left out there, too");
     let minutes = secretary.path("minutes.pdf").display().to_string();
-    assert!(secretary.run(&["export", &id, "--language", "de", "-o", &minutes]).exits(2).stderr.contains("--format pdf"));
+    secretary.run(&["export", &id, "--language", "de", "-o", &minutes]).exits(2).on_stderr("--format pdf");
     secretary.run(&["export", &id, "--format", "pdf", "--language", "de", "-o", &minutes]).exits(0);
     let text =
         std::process::Command::new("pdftotext").args([&minutes, "-"]).output().expect("pdftotext, from poppler-utils").stdout;

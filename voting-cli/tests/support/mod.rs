@@ -500,6 +500,20 @@ impl Ended {
         self
     }
 
+    /// Like [`Self::says`], for stdout alone.
+    #[track_caller]
+    pub(crate) fn on_stdout(self, text: &str) -> Self {
+        assert!(self.stdout.contains(text), "`{text}` is missing from stdout: {self:#?}");
+        self
+    }
+
+    /// Like [`Self::says`], for stderr alone.
+    #[track_caller]
+    pub(crate) fn on_stderr(self, text: &str) -> Self {
+        assert!(self.stderr.contains(text), "`{text}` is missing from stderr: {self:#?}");
+        self
+    }
+
     /// Asserts the exit code.
     #[track_caller]
     pub(crate) fn exits(self, code: i32) -> Self {
