@@ -4,16 +4,16 @@
 //! `cargo run --release -p voting-gateway --features testing --example office_speed [VOTERS] [MAILS]`.
 //!
 //! The server is a separate `voting serve` process with its ledgers on disk, and the mail server is local. Each figure has a
-//! baseline: the CSV library, the store or the mail library alone in a loop.
+//! baseline: the CSV library, the store or the mail library alone in a loop. The memory figures need Linux.
 
 #![allow(clippy::print_stdout, clippy::unwrap_used, reason = "it prints figures, and ends where something is wrong")]
 
+#[path = "meeting_speed/served.rs"]
+mod served;
+
 use std::fmt::Write as _;
 use std::fs;
-use std::io::{BufRead as _, BufReader};
-use std::net::TcpListener;
-use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
@@ -31,7 +31,8 @@ use voting_core::seams::{Condition, KeyClass, Op, Store as _, StoreKey};
 use voting_gateway::mail::Security;
 use voting_gateway::testing::smtp::{MailServer, Treatment};
 
-const OFFICE: &str = "secretary@example.org";
+use served::{Served, process_figure};
+
 const MEGABYTE: f64 = 1_048_576.0;
 /// How often to poll a mailing.
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
@@ -185,64 +186,17 @@ fn settings(post: &MailServer) -> String {
 
 /// The server of an organisation, and its first administrator.
 struct Server {
-    process: Child,
+    served: Served,
     http: Client,
-    url: String,
-    token: String,
-    _folder: tempfile::TempDir,
-}
-
-/// Returns the path of the `voting` binary.
-fn program() -> PathBuf {
-    let own = std::env::current_exe().unwrap();
-    let program = own.parent().and_then(Path::parent).unwrap().join("voting");
-    assert!(program.is_file(), "{} is missing: `cargo build --release --bin voting` makes it", program.display());
-    program
-}
-
-fn run(args: &[&str]) -> String {
-    let ended = Command::new(program()).args(args).output().unwrap();
-    assert!(ended.status.success(), "{args:?}: {}", String::from_utf8_lossy(&ended.stderr));
-    String::from_utf8(ended.stdout).unwrap()
 }
 
 impl Server {
-    async fn start(more: &str) -> Self {
-        let folder = tempfile::tempdir().unwrap();
-        let dir = folder.path().join("server");
-        let port = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().port();
-        run(&["serve", "--init", dir.to_str().unwrap(), "--listen", &format!("127.0.0.1:{port}")]);
-        let config = dir.join("voting.toml");
-        let text = fs::read_to_string(&config).unwrap();
-        fs::write(&config, format!("{text}\n{more}")).unwrap();
-        let config = config.to_str().unwrap();
-        let mut process = Command::new(program())
-            .args(["serve", "--config", config, "--output", "json"])
-            .stdout(Stdio::piped())
-            .stderr(Stdio::null())
-            .spawn()
-            .unwrap();
-        // The server prints its address once it is ready.
-        let mut said = String::new();
-        let mut lines = BufReader::new(process.stdout.take().unwrap()).lines();
-        while serde_json::from_str::<Value>(&said).is_err() {
-            said += &lines.next().expect("the server ended").unwrap();
-        }
-        std::thread::spawn(move || lines.for_each(drop));
-        let url = format!("http://127.0.0.1:{port}");
-        let invited: Value =
-            serde_json::from_str(&run(&["people", "add", OFFICE, "--role", "admin", "--config", config, "--output", "json"]))
-                .unwrap();
-        let token = invited["link"].as_str().unwrap().split_once('#').unwrap().1.to_owned();
-        let http = Client::new();
-        let password = json!({"token": token, "password": "correct horse battery staple"});
-        let session = answered(http.post(format!("{url}/auth/password")).json(&password)).await;
-        let token = session["access_token"].as_str().unwrap().to_owned();
-        Self { process, http, url, token, _folder: folder }
+    async fn start(settings: &str) -> Self {
+        Self { served: Served::start(&[], settings).await, http: Client::new() }
     }
 
     fn request(&self, method: Method, path: &str) -> RequestBuilder {
-        self.http.request(method, format!("{}{path}", self.url)).bearer_auth(&self.token)
+        self.http.request(method, format!("{}{path}", self.served.url)).bearer_auth(&self.served.token)
     }
 
     /// Creates a draft with one question and manual timing.
@@ -256,27 +210,18 @@ impl Server {
 
     /// Returns a memory figure of the process from `/proc`, in bytes.
     fn status_bytes(&self, name: &str) -> f64 {
-        let status = fs::read_to_string(format!("/proc/{}/status", self.process.id())).unwrap_or_default();
-        let line = status.lines().find_map(|line| line.strip_prefix(name));
-        line.and_then(|line| line.split_whitespace().nth(1)?.parse::<f64>().ok()).unwrap_or(f64::NAN) * 1_024.0
+        process_figure(self.served.process_id(), "status", name) as f64 * 1_024.0
     }
 
     /// Returns the current memory use in bytes, and resets the peak.
     fn memory_from_here(&self) -> f64 {
-        let _ = fs::write(format!("/proc/{}/clear_refs", self.process.id()), "5"); // only Linux has it
+        let _ = fs::write(format!("/proc/{}/clear_refs", self.served.process_id()), "5"); // not every kernel has it
         self.status_bytes("VmRSS")
     }
 
     /// Returns the current and the peak growth in megabytes.
     fn grown_since(&self, before: f64) -> (f64, f64) {
         ((self.status_bytes("VmRSS") - before) / MEGABYTE, (self.status_bytes("VmHWM") - before) / MEGABYTE)
-    }
-}
-
-impl Drop for Server {
-    fn drop(&mut self) {
-        let _ = self.process.kill(); // it may have ended by itself
-        let _ = self.process.wait();
     }
 }
 

@@ -7,13 +7,12 @@ use std::io::Write as _;
 use std::time::Duration;
 
 use tokio::time::sleep;
-use voting_client::audit::Extent;
 use voting_client::office::Meeting;
 use voting_client::{Client, MeetingDraft, Voter};
 
 use crate::kind::Kind;
-use crate::served::{Served, process_figure};
-use crate::{SETTLING_TIME, assemble, motion, time_closing};
+use crate::served::{ADMINISTRATOR, PASSWORD, Served, process_figure};
+use crate::{SETTLING_TIME, assemble, bundle_bytes, motion, signed_in, time_closing};
 
 const MEMBERS: usize = 12;
 const VOTES: usize = 5;
@@ -25,13 +24,15 @@ const AIM: u32 = 100;
 
 pub(crate) async fn measure() {
     require_counted_writes();
-    let server = Served::start(&[]).await;
-    let (meeting, members) = assemble(&server.chair.office(), &server.hall, MeetingDraft::new("Measured"), MEMBERS).await;
+    let server = Served::start(&[], "").await;
+    let chair = signed_in(&server.url, ADMINISTRATOR, PASSWORD).await;
+    let hall = Client::new(&server.url).unwrap();
+    let (meeting, members) = assemble(&chair.office(), &hall, MeetingDraft::new("Measured"), MEMBERS).await;
     sleep(SETTLING_TIME).await;
     let idle = written_during(&server, sleep(IDLE_TIME)).await;
-    let voting = written_during(&server, hold_votes(&server.chair, &meeting, &members)).await;
+    let voting = written_during(&server, hold_votes(&chair, &meeting, &members)).await;
     let afterwards = written_during(&server, sleep(EMPTYING_TIME)).await;
-    let bundle = bundle_bytes(&server.chair, &meeting).await;
+    let bundle = bundle_bytes(&meeting).await;
 
     let (ballots, seconds) = (MEMBERS * VOTES, IDLE_TIME.as_secs());
     println!("written to disk: {ballots} secret ballots, cast one by one in {VOTES} votes at `voting serve`");
@@ -71,10 +72,4 @@ async fn hold_votes(chair: &Client, meeting: &Meeting, members: &[Voter]) {
         }
         time_closing(chair, meeting.id(), &vote).await;
     }
-}
-
-async fn bundle_bytes(chair: &Client, meeting: &Meeting) -> u64 {
-    let mut download = chair.export(meeting.id(), Extent::NewestBlock).await.unwrap();
-    while download.chunk().await.unwrap().is_some() {}
-    download.received()
 }

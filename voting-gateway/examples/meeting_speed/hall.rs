@@ -12,15 +12,13 @@ use std::time::{Duration, Instant};
 
 use futures_util::{StreamExt as _, stream};
 use tokio::task::JoinSet;
-use voting_client::audit::Extent;
 use voting_client::office::Meeting;
-use voting_client::sign_in::SignIn;
 use voting_client::voter::Plan;
 use voting_client::{Choice, Client, MeetingDraft, Voter};
 
 use crate::broadcast::Broadcaster;
 use crate::probe::Probe;
-use crate::{AT_ONCE, Network, assemble, median, motion, time_closing};
+use crate::{AT_ONCE, Network, assemble, bundle_bytes, median, motion, signed_in, time_closing};
 
 /// Votes of each kind. The median is printed.
 const RUNS: usize = 5;
@@ -43,8 +41,8 @@ pub(crate) async fn measure(sizes: Vec<usize>) {
     );
     for size in sizes {
         let (network, broadcaster) = (Network::start(), Broadcaster::start());
-        let (chair, probe) = (Client::new(&network.url).unwrap(), Probe::new(&network.url));
-        assert!(matches!(chair.sign_in("admin@example.com", "adminpass").await.unwrap(), SignIn::Done(_)));
+        let chair = signed_in(&network.url, "admin@example.com", "adminpass").await;
+        let probe = Probe::new(&network.url);
         let (meeting, members) = assemble(&chair.office(), &probe.client(), MeetingDraft::new("Measured"), size).await;
         for (kind, is_secret) in [("by name", false), ("secret", true)] {
             let added = cost_of_opening(&meeting, is_secret).await;
@@ -66,14 +64,9 @@ pub(crate) async fn measure(sizes: Vec<usize>) {
 
 /// Returns how much the meeting's bundle grows when a vote is opened.
 async fn cost_of_opening(meeting: &Meeting, is_secret: bool) -> u64 {
-    let length = || async {
-        let mut download = meeting.roll().client().export(meeting.id(), Extent::NewestBlock).await.unwrap();
-        while download.chunk().await.unwrap().is_some() {}
-        download.received()
-    };
-    let before = length().await;
+    let before = bundle_bytes(meeting).await;
     let vote = meeting.ask(motion(is_secret)).await.unwrap();
-    let after = length().await;
+    let after = bundle_bytes(meeting).await;
     vote.cancel("It was only measured.").await.unwrap();
     after - before
 }

@@ -21,14 +21,15 @@ mod served;
 mod small;
 
 use std::io::{BufRead as _, BufReader};
-use std::path::Path;
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
 use futures_util::{StreamExt as _, stream};
 use serde_json::Value;
+use voting_client::audit::Extent;
 use voting_client::meeting::MeetingChanges;
 use voting_client::office::{Meeting, MeetingVote, VoteDraft};
+use voting_client::sign_in::SignIn;
 use voting_client::{Client, MeetingDraft, Office, Question, Voter};
 use voting_core::ElectionId;
 
@@ -62,13 +63,29 @@ async fn assemble(office: &Office, hall: &Client, draft: MeetingDraft, size: usi
     let meeting = office.convene(draft).await.unwrap();
     meeting.roll().enrol((0..size).map(|member| format!("m{member}@example.org"))).await.unwrap();
     meeting.open().await.unwrap();
+    let members = check_in(hall, &meeting).await;
+    (meeting, members)
+}
+
+async fn check_in(hall: &Client, meeting: &Meeting) -> Vec<Voter> {
     let arrivals = stream::iter(meeting.roll().invitations().await.unwrap()).map(|invitation| async {
         let member = hall.with_link(invitation).await.unwrap();
         member.check_in().await.unwrap();
         member
     });
-    let members = arrivals.buffer_unordered(AT_ONCE).collect().await;
-    (meeting, members)
+    arrivals.buffer_unordered(AT_ONCE).collect().await
+}
+
+async fn signed_in(url: &str, email: &str, password: &str) -> Client {
+    let client = Client::new(url).unwrap();
+    assert!(matches!(client.sign_in(email, password).await.unwrap(), SignIn::Done(_)));
+    client
+}
+
+async fn bundle_bytes(meeting: &Meeting) -> u64 {
+    let mut download = meeting.roll().client().export(meeting.id(), Extent::NewestBlock).await.unwrap();
+    while download.chunk().await.unwrap().is_some() {}
+    download.received()
 }
 
 fn motion(is_secret: bool) -> VoteDraft {
@@ -104,10 +121,8 @@ struct Network {
 
 impl Network {
     fn start() -> Self {
-        let program = std::env::current_exe().unwrap().parent().and_then(Path::parent).unwrap().join("voting");
-        assert!(program.is_file(), "{} is missing: `cargo build --release --bin voting` makes it", program.display());
         let folder = tempfile::tempdir().unwrap();
-        let mut command = Command::new(program);
+        let mut command = Command::new(served::program());
         command.args(["dev", "--port", "0", "--output", "json", "--data"]).arg(folder.path().join("network"));
         let mut process = command.env("VOTING_STATE_DIR", folder.path().join("state")).stdout(Stdio::piped()).spawn().unwrap();
         // It prints its address once it is ready.

@@ -1,4 +1,4 @@
-//! `voting serve` in a process of its own, with the default settings and an administrator.
+//! `voting serve` in a process of its own, with an administrator.
 
 use std::fmt::Display;
 use std::net::SocketAddr;
@@ -10,51 +10,51 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 use tokio::time::{sleep, timeout};
-use voting_client::sign_in::SignIn;
 use voting_client::{Auth, Client};
 use voting_cluster::deploy::NewServer;
 use voting_cluster::local::{Process, Spawn, free_ports};
 
-const ADMINISTRATOR: &str = "admin@example.org";
-const PASSWORD: &str = "correct horse battery staple";
+pub(crate) const ADMINISTRATOR: &str = "admin@example.org";
+pub(crate) const PASSWORD: &str = "correct horse battery staple";
 /// Far more than a new server needs, even on one core.
 const START_TIMEOUT: Duration = Duration::from_secs(60);
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 /// A server that runs until this is dropped.
 pub(crate) struct Served {
-    /// A client of the administrator.
-    pub(crate) chair: Client,
-    /// A client that is not signed in.
-    pub(crate) hall: Client,
+    pub(crate) url: String,
+    /// The administrator's first access token.
+    #[allow(dead_code, reason = "only `office_speed` uses it")]
+    pub(crate) token: String,
     process: Process,
     _folder: TempDir,
 }
 
 impl Served {
     /// Starts a new server behind the command `wrapper`, which may be empty. A wrapper must replace itself with the server, as
-    /// `taskset` does.
-    pub(crate) async fn start(wrapper: &[String]) -> Self {
+    /// `taskset` does. `settings` are added to the default ones.
+    pub(crate) async fn start(wrapper: &[String], settings: &str) -> Self {
         let (program, folder) = (program(), tempfile::tempdir().unwrap());
         let listen = SocketAddr::from(([127, 0, 0, 1], free_ports(1)));
         let new = NewServer { organisation: "Measured".to_owned(), public_url: None, listen };
         let config = new.write(folder.path(), &program).unwrap().config;
+        std::fs::write(&config, std::fs::read_to_string(&config).unwrap() + "\n" + settings).unwrap();
         let serve = [program.display().to_string(), "serve".to_owned(), "--config".to_owned(), config.display().to_string()];
         let mut args = [wrapper, serve.as_slice()].concat();
         let (first, log) = (PathBuf::from(args.remove(0)), config.with_extension("log"));
         let process = Process::start(Spawn { name: "the server".to_owned(), program: &first, args, env: Vec::new(), log: &log });
 
-        let connect = || Client::new(format!("http://{listen}")).unwrap();
-        let (chair, hall) = (connect(), connect());
+        let url = format!("http://{listen}");
+        let client = Client::new(&url).unwrap();
         let ready = async {
-            while chair.request(Method::GET, "/readyz").send_once().await.is_err() {
+            while client.request(Method::GET, "/readyz").send_once().await.is_err() {
                 sleep(POLL_INTERVAL).await;
             }
         };
         let is_ready = timeout(START_TIMEOUT, ready).await.is_ok();
         assert!(is_ready, "the server does not start: {}", std::fs::read_to_string(&log).unwrap_or_default());
-        sign_in_as_administrator(&chair, &program, &config).await;
-        Self { chair, hall, process, _folder: folder }
+        let token = add_administrator(&client, &program, &config).await;
+        Self { url, token, process, _folder: folder }
     }
 
     pub(crate) fn process_id(&self) -> u32 {
@@ -72,13 +72,14 @@ pub(crate) fn process_figure(process: impl Display, file: &str, name: &str) -> u
 }
 
 /// Returns the path of `voting`, in the same build as this example.
-fn program() -> PathBuf {
+pub(crate) fn program() -> PathBuf {
     let program = std::env::current_exe().unwrap().parent().and_then(Path::parent).unwrap().join("voting");
     assert!(program.is_file(), "{} is missing: `cargo build --release --bin voting` makes it", program.display());
     program
 }
 
-async fn sign_in_as_administrator(client: &Client, program: &Path, config: &Path) {
+/// Returns the access token that setting the password gives.
+async fn add_administrator(client: &Client, program: &Path, config: &Path) -> String {
     let mut command = Command::new(program);
     command.args(["people", "add", ADMINISTRATOR, "--role", "admin", "--output", "json", "--config"]).arg(config);
     let ended = command.output().unwrap();
@@ -86,6 +87,6 @@ async fn sign_in_as_administrator(client: &Client, program: &Path, config: &Path
     let invited: Value = serde_json::from_slice(&ended.stdout).unwrap();
     let (_, token) = invited["link"].as_str().unwrap().split_once('#').unwrap();
     let request = client.request(Method::POST, "/auth/password").auth(Auth::None);
-    let _: Value = request.json(&json!({"token": token, "password": PASSWORD})).fetch().await.unwrap();
-    assert!(matches!(client.sign_in(ADMINISTRATOR, PASSWORD).await.unwrap(), SignIn::Done(_)));
+    let session: Value = request.json(&json!({"token": token, "password": PASSWORD})).fetch().await.unwrap();
+    session["access_token"].as_str().unwrap().to_owned()
 }

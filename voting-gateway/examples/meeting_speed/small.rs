@@ -7,17 +7,16 @@ use std::fmt::Write as _;
 use std::process::Command;
 use std::time::Instant;
 
-use futures_util::{StreamExt as _, stream};
 use tokio::sync::mpsc;
 use tokio::task::JoinSet;
 use tokio::time::sleep;
 use voting_client::minutes::MinutesOptions;
-use voting_client::office::{Meeting, VoterList};
+use voting_client::office::VoterList;
 use voting_client::{Client, MeetingDraft, VoteDraft, Voter};
 
 use crate::kind::Kind;
-use crate::served::{Served, process_figure};
-use crate::{AT_ONCE, SETTLING_TIME, time_closing};
+use crate::served::{ADMINISTRATOR, PASSWORD, Served, process_figure};
+use crate::{SETTLING_TIME, check_in, signed_in, time_closing};
 
 const MEMBERS: usize = 3_000;
 const MEMORY_CAP_BYTES: u64 = 512_000_000;
@@ -31,7 +30,7 @@ type Receipts = mpsc::Sender<voting_client::Result<()>>;
 pub(crate) async fn measure() {
     let core = process_figure("self", "status", "Cpus_allowed_list").to_string();
     let on_one_core = vec!["taskset".to_owned(), "--cpu-list".to_owned(), core];
-    let server = Served::start(&[memory_cap().unwrap_or_default(), on_one_core].concat()).await;
+    let server = Served::start(&[memory_cap().unwrap_or_default(), on_one_core].concat(), "").await;
     let is_capped = memory_max(&server).is_some_and(|bytes| bytes <= MEMORY_CAP_BYTES);
     println!("a meeting of {MEMBERS} members at `voting serve` on one core; the phones may use every core");
     println!("{:<40}  {:>8}  {:>18}", "stage", "time", "peak memory so far");
@@ -48,11 +47,12 @@ pub(crate) async fn measure() {
 }
 
 async fn hold_meeting(server: &Served) {
-    let chair = &server.chair;
+    let chair = signed_in(&server.url, ADMINISTRATOR, PASSWORD).await;
+    let hall = Client::new(&server.url).unwrap();
     let meeting = chair.office().convene(MeetingDraft::new("Measured")).await.unwrap();
     stage(server, "import the roll", meeting.roll().enrol_from_file_full(roll())).await.unwrap();
     stage(server, "open the meeting", meeting.open()).await.unwrap();
-    let members = stage(server, "check in", check_in(&server.hall, &meeting)).await;
+    let members = stage(server, "check in", check_in(&hall, &meeting)).await;
     assert_eq!(members.len(), MEMBERS);
 
     let (sender, mut receipts) = mpsc::channel(MEMBERS);
@@ -70,7 +70,7 @@ async fn hold_meeting(server: &Served) {
             vote
         };
         let vote = stage(server, &format!("{name}: open to last receipt"), voting).await;
-        stage(server, &format!("{name}: close to result"), time_closing(chair, meeting.id(), &vote)).await;
+        stage(server, &format!("{name}: close to result"), time_closing(&chair, meeting.id(), &vote)).await;
     }
     stage(server, "close the meeting", meeting.close()).await.unwrap();
     phones.join_all().await;
@@ -97,15 +97,6 @@ fn roll() -> VoterList {
         writeln!(file, "Member {member},m{member}@example.org").unwrap();
     }
     VoterList::csv(file)
-}
-
-async fn check_in(hall: &Client, meeting: &Meeting) -> Vec<Voter> {
-    let arrivals = stream::iter(meeting.roll().invitations().await.unwrap()).map(|invitation| async {
-        let member = hall.with_link(invitation).await.unwrap();
-        member.check_in().await.unwrap();
-        member
-    });
-    arrivals.buffer_unordered(AT_ONCE).collect().await
 }
 
 /// Votes on the whole agenda, and then waits for the end of the meeting.
