@@ -54,8 +54,8 @@ async fn enrolled(server: &Server, draft: Draft) -> Election {
     election
 }
 
-async fn opened(server: &Server) -> (Election, Vec<Invitation>) {
-    let election = enrolled(server, board().open_ballots()).await;
+async fn opened(server: &Server, draft: Draft) -> (Election, Vec<Invitation>) {
+    let election = enrolled(server, draft).await;
     election.open().await.unwrap();
     let links = election.invitations().await.unwrap();
     (election, links)
@@ -90,7 +90,7 @@ fn meddled(
 #[tokio::test(flavor = "multi_thread")]
 async fn a_lost_answer_makes_the_same_bytes_go_out_again() {
     let server = listening().await;
-    let (election, links) = opened(&server).await;
+    let (election, links) = opened(&server, board().open_ballots()).await;
     let sent = Arc::new(Mutex::new(Vec::new()));
     let client = meddled(&server, {
         let sent = Arc::clone(&sent);
@@ -116,7 +116,7 @@ async fn a_lost_answer_makes_the_same_bytes_go_out_again() {
 #[tokio::test(flavor = "multi_thread")]
 async fn a_ballot_in_doubt_outlasts_the_client_and_blocks_any_other() {
     let (server, folder) = (listening().await, tempfile::tempdir().unwrap());
-    let (_, links) = opened(&server).await;
+    let (_, links) = opened(&server, board().open_ballots()).await;
     let enter = async |client: Client| client.with_wallet(FolderWallet::new(folder.path())).with_link(&links[0]).await.unwrap();
     let deaf = enter(meddled(&server, |_, _| Err(TransportError::Lost("cut".to_owned())))).await.with_timeout(Duration::ZERO);
     assert!(matches!(deaf.cast([Choice::one("Ada")]).await, Err(Error::Vote(VoteError::OutcomeUnknown { .. }))));
@@ -131,7 +131,7 @@ async fn a_ballot_in_doubt_outlasts_the_client_and_blocks_any_other() {
 #[tokio::test(flavor = "multi_thread")]
 async fn the_receipt_of_another_ballot_is_kept_as_evidence() {
     let (server, wallet, first) = (listening().await, MemoryWallet::default(), Mutex::new(None));
-    let (_, links) = opened(&server).await;
+    let (_, links) = opened(&server, board().open_ballots()).await;
     let client = meddled(&server, move |_, answer| Ok(first.lock().get_or_insert(answer).clone())).with_wallet(wallet.clone());
     client.with_link(&links[0]).await.unwrap().cast([Choice::one("Ada")]).await.unwrap();
     let second = client.with_link(&links[1]).await.unwrap().cast([Choice::one("Ada")]).await;
@@ -143,7 +143,7 @@ async fn the_receipt_of_another_ballot_is_kept_as_evidence() {
 #[tokio::test(flavor = "multi_thread")]
 async fn only_the_pinned_or_first_network_is_trusted() {
     let (server, other, wallet) = (listening().await, listening().await, MemoryWallet::default());
-    let (_, links) = opened(&server).await;
+    let (_, links) = opened(&server, board().open_ballots()).await;
     // These clients have no address, so one wallet takes both servers for the same.
     let client = |server| meddled(server, |_, answer| Ok(answer)).with_wallet(wallet.clone());
     let mistaken = client(&server).pin(Digest::ZERO).with_link(&links[0]).await;
@@ -232,7 +232,7 @@ async fn trustees_mix_and_decrypt_rankings_one_at_a_time_or_all_at_once() {
 #[tokio::test(flavor = "multi_thread")]
 async fn anyone_recounts_the_election_and_copies_its_board() {
     let (server, folder) = (listening().await, tempfile::tempdir().unwrap());
-    let ((election, links), auditor) = (opened(&server).await, Client::new(url(&server)).unwrap());
+    let ((election, links), auditor) = (opened(&server, board().open_ballots()).await, Client::new(url(&server)).unwrap());
     server.voter(&links[0]).await.unwrap().cast([Choice::one("Ada")]).await.unwrap();
     election.close().await.unwrap();
 
@@ -277,7 +277,7 @@ async fn live_updates_go_on_after_a_restart_of_the_server() {
     let folder = tempfile::tempdir().unwrap();
     let start = async |address: SocketAddr| Server::builder().data(folder.path()).listen(address).start().await.unwrap();
     let mut server = start(ANY_PORT.into()).await;
-    let ((election, links), client) = (opened(&server).await, Client::new(url(&server)).unwrap());
+    let ((election, links), client) = (opened(&server, board().open_ballots()).await, Client::new(url(&server)).unwrap());
     assert!(client.watch(Channel::Me).await.is_err_and(|error| error.has_code("not_signed_in")));
     let mut updates = client.watch(Channel::Election(election.id(), Aspect::Turnout)).await.unwrap();
     let mut next = async || tokio::time::timeout(PATIENCE, updates.try_next()).await.unwrap().unwrap().unwrap();
@@ -299,7 +299,7 @@ async fn a_client_in_the_servers_process_gets_live_updates() {
     use voting_client::live::{Aspect, Channel, LiveEvent, LiveSnapshot, Update};
 
     let server = Server::builder().start().await.unwrap();
-    let (election, links) = opened(&server).await;
+    let (election, links) = opened(&server, board().open_ballots()).await;
     let channel = Channel::Election(election.id(), Aspect::Turnout);
     let mut updates = server.client().watch(channel).await.unwrap();
     let mut next = async || tokio::time::timeout(PATIENCE, updates.try_next()).await.unwrap().unwrap().unwrap();

@@ -151,6 +151,14 @@ impl Meeting {
         assert_eq!(found.iter().map(|found| found.kind).collect::<Vec<_>>(), kinds, "{found:#?}");
     }
 
+    /// Asserts what a decision contradicts, and retracts it.
+    #[track_caller]
+    fn would_have(&mut self, decision: Proceeding, kinds: &[ContradictionKind]) {
+        self.proceed(decision);
+        self.has(kinds);
+        self.retract_last();
+    }
+
     #[track_caller]
     fn has_only(&self, kind: ContradictionKind, words: &str) {
         let found = self.contradictions();
@@ -194,11 +202,9 @@ fn a_casting_vote_needs_a_tie() {
 fn a_casting_vote_elects_only_those_who_were_tied() {
     let mut meeting = Meeting::new();
     meeting.hold(&Vote::election(3, "Chair", &["Ada", "Bob", "Cyd"]), &[0, 0, 1, 1]);
-    for (names, kinds) in [(&["Bob"][..], &[][..]), (&["Cyd"], &[CastingVote]), (&["Ada", "Bob"], &[CastingVote])] {
-        meeting.proceed(elects(3, Manner::CastingVote, names));
-        meeting.has(kinds);
-        meeting.retract_last();
-    }
+    meeting.would_have(elects(3, Manner::CastingVote, &["Bob"]), &[]);
+    meeting.would_have(elects(3, Manner::CastingVote, &["Cyd"]), &[CastingVote]);
+    meeting.would_have(elects(3, Manner::CastingVote, &["Ada", "Bob"]), &[CastingVote]);
 }
 
 #[test]
@@ -208,18 +214,12 @@ fn hands_must_fit_the_attendance_and_the_rules_either_way() {
     motion.question.majority = None;
     motion.bylaws.conditions = vec![Condition::new(Measure::Votes, Bar::share(Comparison::AtLeast, 3, 4))];
     meeting.prepare(&motion);
-    for (proceeding, kinds) in [
-        (by_hands(3, 3, 1, Ruling::Carried), &[][..]),
-        (by_hands(3, 2, 1, Ruling::Rejected), &[]),
-        (by_hands(3, 2, 1, Ruling::Carried), &[Declaration]),
-        (by_hands(3, 3, 1, Ruling::Rejected), &[Declaration]),
-        (by_hands(3, 9, 0, Ruling::Carried), &[Declaration]),
-        (by_hands(30, 9, 0, Ruling::Carried), &[Declaration]),
-    ] {
-        meeting.proceed(proceeding);
-        meeting.has(kinds);
-        meeting.retract_last();
-    }
+    meeting.would_have(by_hands(3, 3, 1, Ruling::Carried), &[]);
+    meeting.would_have(by_hands(3, 2, 1, Ruling::Rejected), &[]);
+    meeting.would_have(by_hands(3, 2, 1, Ruling::Carried), &[Declaration]);
+    meeting.would_have(by_hands(3, 3, 1, Ruling::Rejected), &[Declaration]);
+    meeting.would_have(by_hands(3, 9, 0, Ruling::Carried), &[Declaration]);
+    meeting.would_have(by_hands(30, 9, 0, Ruling::Carried), &[Declaration]);
 }
 
 #[test]
@@ -229,16 +229,10 @@ fn what_is_unopposed_must_still_meet_the_rules() {
     motion.question.majority = Some(RequiredMajority::ABSOLUTE);
     meeting.prepare(&motion);
     meeting.prepare(&board());
-    for (proceeding, kinds) in [
-        (carried(4, Manner::Unopposed), &[Declaration][..]),
-        (elects(3, Manner::Hands, &["Ada", "Cyd"]), &[]),
-        (elects(3, Manner::Hands, &["Ada", "Bob"]), &[Declaration]),
-        (elects(3, Manner::Hands, &["Ada", "Cyd", "Dan"]), &[Declaration]),
-    ] {
-        meeting.proceed(proceeding);
-        meeting.has(kinds);
-        meeting.retract_last();
-    }
+    meeting.would_have(carried(4, Manner::Unopposed), &[Declaration]);
+    meeting.would_have(elects(3, Manner::Hands, &["Ada", "Cyd"]), &[]);
+    meeting.would_have(elects(3, Manner::Hands, &["Ada", "Bob"]), &[Declaration]);
+    meeting.would_have(elects(3, Manner::Hands, &["Ada", "Cyd", "Dan"]), &[Declaration]);
 }
 
 #[test]
@@ -266,11 +260,9 @@ fn a_decision_has_the_wording_that_the_amendments_had_left_by_then() {
     let mut meeting = Meeting::new();
     meeting.proceed(amendment(20, 2));
     meeting.proceed(carried(20, Manner::Unopposed));
-    for (wording, kinds) in [(AMENDED, &[][..]), ("Motion 2", &[Wording]), ("", &[Wording])] {
-        meeting.proceed(worded(wording));
-        meeting.has(kinds);
-        meeting.retract_last();
-    }
+    meeting.would_have(worded(AMENDED), &[]);
+    meeting.would_have(worded("Motion 2"), &[Wording]);
+    meeting.would_have(worded(""), &[Wording]);
     let mut meeting = Meeting::new();
     meeting.proceed(amendment(20, 2));
     meeting.proceed(carried(20, Manner::Unopposed));

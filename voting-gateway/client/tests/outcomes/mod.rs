@@ -8,7 +8,7 @@ use voting_client::{
 };
 use voting_gateway::Server;
 
-use super::{board, enrolled, listening, meddled, url};
+use super::{board, listening, meddled, opened, url};
 
 /// Votes, and names the outcome.
 async fn said(voter: &Voter, name: &str) -> &'static str {
@@ -40,9 +40,7 @@ async fn a_second_vote_is_never_taken_for_cast_unless_it_counts() {
         (["replaced", "replaced", "replaced", "replaced", "a sealed one counts"], "Bob"),
     ];
     for (draft, (outcomes, winner)) in drafts().into_iter().zip(expected) {
-        let election = enrolled(&server, draft).await;
-        election.open().await.unwrap();
-        let links = election.invitations().await.unwrap();
+        let (election, links) = opened(&server, draft).await;
         let (phone, laptop) = (server.voter(&links[0]).await.unwrap(), server.voter(&links[0]).await.unwrap());
         assert_eq!(said(&phone, "Ada").await, "recorded");
         let mut heard = Vec::new();
@@ -66,10 +64,8 @@ async fn a_second_vote_is_never_taken_for_cast_unless_it_counts() {
 async fn a_ballot_that_an_interruption_has_left_in_doubt_is_settled_first() {
     let (server, folder) = (listening().await, tempfile::tempdir().unwrap());
     for (draft, outcome) in drafts().into_iter().zip(["another counts", "a sealed one counts", "replaced", "replaced"]) {
-        let election = enrolled(&server, draft).await;
-        election.open().await.unwrap();
-        let link = election.invitations().await.unwrap().remove(0);
-        let enter = async |client: Client| client.with_wallet(FolderWallet::new(folder.path())).with_link(&link).await.unwrap();
+        let (_, links) = opened(&server, draft).await;
+        let enter = async |client: Client| client.with_wallet(FolderWallet::new(folder.path())).with_link(&links[0]).await.unwrap();
         let deaf = enter(meddled(&server, |_, _| Err(TransportError::Lost("cut".to_owned())))).await.with_timeout(Duration::ZERO);
         assert!(deaf.vote([Choice::one("Ada")]).await.is_err());
         let voter = enter(meddled(&server, |_, answer| Ok(answer))).await;
@@ -82,12 +78,10 @@ async fn a_ballot_that_an_interruption_has_left_in_doubt_is_settled_first() {
 #[tokio::test(flavor = "multi_thread")]
 async fn an_earlier_receipt_is_no_success_once_it_is_replaced_or_the_election_is_cancelled() {
     let server = listening().await;
-    let election = enrolled(&server, board().open_ballots().revote(RevoteRule::LastCounts)).await;
-    election.open().await.unwrap();
-    let link = election.invitations().await.unwrap().remove(0);
-    let phone = Client::new(url(&server)).unwrap().with_link(&link).await.unwrap();
+    let (election, links) = opened(&server, board().open_ballots().revote(RevoteRule::LastCounts)).await;
+    let phone = Client::new(url(&server)).unwrap().with_link(&links[0]).await.unwrap();
     assert_eq!(said(&phone, "Ada").await, "recorded");
-    assert_eq!(said(&server.voter(&link).await.unwrap(), "Bob").await, "replaced");
+    assert_eq!(said(&server.voter(&links[0]).await.unwrap(), "Bob").await, "replaced");
     // The command line plans as `cast` does.
     assert!(phone.cast([Choice::one("Ada")]).await.unwrap().is_new);
 
