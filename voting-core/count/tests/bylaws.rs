@@ -3,28 +3,16 @@
 use proptest::prelude::*;
 use serde_json::{Value, json};
 use voting_count::bylaws::{Bylaws, IfTooFew, Labelled, Limit, TieStep};
-use voting_count::findings::{Findings, Reason};
+use voting_count::findings::Reason;
 use voting_count::{BallotBox, Count, CountMethodId, Decision, Majority, Rules, RulesError, Seed, Thresholds, Ties};
 
+use crate::elections::{ballots, bylaws, findings, rules};
+
 const NAMES: [&str; 8] = ["Ada", "Bob", "Cyd", "Dan", "Eve", "Fay", "Gus", "Hal"];
-
-fn bylaws(document: Value) -> Bylaws {
-    serde_json::from_value(document).unwrap()
-}
-
-fn rules(method: CountMethodId, seats: u16) -> Rules {
-    Rules { seats: Some(seats), ..Rules::of(method) }
-}
 
 fn votes(votes: &[u64]) -> BallotBox {
     let mut ballots = BallotBox::new(NAMES[..votes.len()].iter().copied());
     NAMES.iter().zip(votes).for_each(|(name, votes)| ballots.add_ranking(*votes, [*name]).unwrap());
-    ballots
-}
-
-fn rankings(options: usize, lines: &[(u64, &str)]) -> BallotBox {
-    let mut ballots = BallotBox::new(NAMES[..options].iter().copied());
-    lines.iter().for_each(|(count, names)| ballots.add_ranking(*count, names.split(' ')).unwrap());
     ballots
 }
 
@@ -34,10 +22,6 @@ fn labels(label: &str, values: &[&str]) -> Value {
 
 fn count(ballots: &BallotBox, method: CountMethodId, seats: u16, document: Value) -> Count {
     ballots.count_under(&rules(method, seats), &bylaws(document), &[]).unwrap()
-}
-
-fn findings(count: &Count) -> &Findings {
-    count.findings.as_ref().unwrap()
 }
 
 fn passed_over(count: &Count) -> Vec<&str> {
@@ -105,7 +89,7 @@ proptest! {
         quorum_percent in prop::sample::select(vec![0, 25, 50]),
     ) {
         let method = if method == CountMethodId::Score { CountMethodId::Approval } else { method };
-        let mut ballots = rankings(5, &[]);
+        let mut ballots = ballots("Ada Bob Cyd Dan Eve", &[]);
         lines.iter().for_each(|(count, names)| ballots.add_ranking(*count, names.iter().copied()).unwrap());
         let mut thresholds = if method.takes_thresholds() { Thresholds { majority, quorum_percent } } else { Thresholds::default() };
         if reopens && !method.is_list_method() {
@@ -149,7 +133,7 @@ fn a_minimum_without_candidates_lapses_or_leaves_seats_vacant() {
 
 #[test]
 fn moving_up_and_recounting_can_elect_different_people() {
-    let ballots = rankings(4, &[(10, "Ada"), (9, "Bob Dan"), (5, "Cyd"), (2, "Dan")]);
+    let ballots = ballots("Ada Bob Cyd Dan", &[(10, "Ada"), (9, "Bob Dan"), (5, "Cyd"), (2, "Dan")]);
     let elected = |how| {
         let limits = json!([{"label": "employer", "at_most": 1}]);
         let count = count(
@@ -166,7 +150,7 @@ fn moving_up_and_recounting_can_elect_different_people() {
 
 #[test]
 fn an_option_that_misses_its_majority_against_the_default_drops_out_before_the_paths() {
-    let ballots = rankings(3, &[(60, "Ada Bob Cyd"), (40, "Bob Cyd Ada")]);
+    let ballots = ballots("Ada Bob Cyd", &[(60, "Ada Bob Cyd"), (40, "Bob Cyd Ada")]);
     let conditions = json!([
         {"measure": "above-default", "needs": "3/2", "of": "root-of-entitled"},
         {"measure": "above-default", "needs": "3/4", "only": ["Ada"]},
@@ -217,7 +201,7 @@ fn a_tie_for_the_longer_term_is_broken_and_reported() {
 
 #[test]
 fn yes_and_no_order_by_yes_votes_or_by_their_share() {
-    let mut ballots = rankings(3, &[]);
+    let mut ballots = ballots("Ada Bob Cyd", &[]);
     ballots.add_scores(6, [("Ada", 1)]).unwrap();
     ballots.add_scores(4, [("Ada", 0), ("Bob", 1)]).unwrap();
     let elected = |ballot, seats| count(&ballots, CountMethodId::Approval, seats, json!({"ballot": ballot})).elected().join(" ");
@@ -243,7 +227,7 @@ fn a_ranking_fills_at_most_200_seats() {
 
 #[test]
 fn a_ballot_with_too_many_points_is_invalid() {
-    let mut ballots = rankings(2, &[]);
+    let mut ballots = ballots("Ada Bob", &[]);
     ballots.add_scores(1, [("Ada", 3)]).unwrap();
     ballots.add_scores(5, [("Ada", 1), ("Bob", 3)]).unwrap();
     let count = count(&ballots, CountMethodId::Score, 1, json!({"total_points": 3}));

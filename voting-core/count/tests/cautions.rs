@@ -4,18 +4,9 @@ use serde_json::{Value, json};
 use voting_count::CountMethodId::{Approval, InstantRunoff};
 use voting_count::bylaws::Bylaws;
 use voting_count::findings::Findings;
-use voting_count::sentences::Sentence;
-use voting_count::{BallotBox, Contest, CountMethodId, Rules};
+use voting_count::{Contest, CountMethodId, Rules};
 
-const PEOPLE: [&str; 4] = ["Ada", "Bob", "Cyd", "Dee"];
-
-fn bylaws(rules: Value) -> Bylaws {
-    serde_json::from_value(rules).unwrap()
-}
-
-fn english(sentences: &[Sentence]) -> Vec<String> {
-    sentences.iter().map(ToString::to_string).collect()
-}
+use crate::elections::{PEOPLE, ballots, bylaws, english, explanation};
 
 fn board() -> Contest {
     Contest::new("Board", Approval, PEOPLE)
@@ -66,8 +57,7 @@ fn values_that_look_alike_get_a_caution_but_no_refusal() {
 
 #[test]
 fn a_reserved_seat_for_which_nobody_stands_gets_a_caution_but_no_refusal() {
-    let mut ballots = BallotBox::new(PEOPLE);
-    ballots.add_ranking(2, ["Bob"]).unwrap();
+    let ballots = ballots("Ada Bob Cyd Dee", &[(2, "Bob")]);
     for (if_too_few, elected) in [("lapse", &["Bob"][..]), ("vacant", &[])] {
         let rules = limited(json!({"label": "firm", "value": "Bolt", "at_least": 1, "if_too_few": if_too_few}), &[]);
         assert_eq!(
@@ -191,15 +181,14 @@ fn the_impossible_is_found_without_candidates() {
 
 /// Ada leads, and Bob and Cyd are tied. Returns the stake, and all that is said once Cyd has been picked.
 fn tie(method: CountMethodId, seats: u16, mut rules: Value) -> (String, String) {
-    let mut ballots = BallotBox::new(["Ada", "Bob", "Cyd"]);
-    [(3, "Ada"), (2, "Bob"), (2, "Cyd")].into_iter().for_each(|(count, name)| ballots.add_ranking(count, [name]).unwrap());
+    let ballots = ballots("Ada Bob Cyd", &[(3, "Ada"), (2, "Bob"), (2, "Cyd")]);
     rules["ties"] = json!(["person"]);
     let (bylaws, rules) = (bylaws(rules), Rules { seats: Some(seats), ..Rules::of(method) });
     let findings = ballots.count_under(&rules, &bylaws, &[]).unwrap().findings.unwrap();
     let contest = Contest { seats, ..Contest::new("Board", method, ["Ada", "Bob", "Cyd"]) };
     let stake = findings.stake_of_open_tie(&bylaws, &contest).unwrap().to_string();
     let decided = ballots.count_under(&rules, &bylaws, &[findings.open_tie.unwrap().decide(vec![2], "The chair")]).unwrap();
-    (stake, english(&decided.sentences().1).join(" "))
+    (stake, explanation(&decided))
 }
 
 #[test]
@@ -227,12 +216,9 @@ fn a_tie_says_what_is_at_stake() {
 
 #[test]
 fn a_failed_tie_is_not_called_a_lack_of_substitutes() {
-    let mut ballots = BallotBox::new(["Ada", "Bob"]);
-    for name in ["Ada", "Bob"] {
-        ballots.add_ranking(2, [name]).unwrap();
-    }
+    let ballots = ballots("Ada Bob", &[(2, "Ada"), (2, "Bob")]);
     let count = ballots.count_under(&Rules::of(Approval), &bylaws(json!({"substitutes": 1, "ties": ["fail"]})), &[]).unwrap();
-    let said = english(&count.sentences().1).join(" ");
+    let said = explanation(&count);
     assert!(said.contains("the choice of substitutes is incomplete") && !said.contains("Too few"), "{said}");
 }
 

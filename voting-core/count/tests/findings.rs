@@ -4,9 +4,9 @@ use serde_json::{Value, json};
 use voting_count::bylaws::{Bylaws, TieStep};
 use voting_count::findings::Findings;
 use voting_count::internal::{Figures, Question};
-use voting_count::{BallotBox, Contest, CountMethodId, Decision, Digest, Edition, Lot, Role, Rules, Seed, Thresholds, Ties};
+use voting_count::{BallotBox, Contest, CountMethodId, Decision, Digest, Edition, Role, Rules, Seed, Thresholds, Ties};
 
-use crate::elections::{NONE, a_woman, ballots, count, explanation, findings, labelled, rules};
+use crate::elections::{NONE, a_woman, ask, ballots, count, explanation, findings, labelled, rules};
 use CountMethodId::{Approval, Dhondt, InstantRunoff, Plurality, Schulze, ScottishStv, WigmStv};
 
 /// The winners under the first edition, and under the latest.
@@ -236,20 +236,8 @@ fn two_lists(ties: &str) -> Value {
 fn a_person_decides_which_of_two_equally_weak_seats_gives_way() {
     let bylaws: Bylaws = serde_json::from_value(two_lists("person")).unwrap();
     let contest = Contest { seats: 2, ..Contest::new("Council", Dhondt, ["Red", "Blue"]) };
-    let question = Question {
-        edition: Edition::LATEST,
-        contest: &contest,
-        settings: &contest.settings(),
-        bylaws: &bylaws,
-        is_by_head: true,
-        draws_list_ties: false,
-        figures: &Figures::of_sums(&contest, &[2, 2], 4),
-        views: &[],
-        office_holders: &[],
-        decisions: &[],
-        lot: Lot { seed: Digest::ZERO, contest: 0 },
-    };
-    let outlook = question.tie_outlook().unwrap();
+    let sums = Figures::of_sums(&contest, &[2, 2], 4);
+    let outlook = ask(&contest, &bylaws, &sums, |question| Question { is_by_head: true, ..*question }.tie_outlook()).unwrap();
     let figures: Vec<_> = outlook.contenders.iter().map(|tied| format!("{} {}", tied.name, tied.figure)).collect();
     assert_eq!(figures, ["Red 2", "Blue 2"]);
     let winners = |findings: &Findings| {

@@ -9,15 +9,7 @@ use voting_count::findings::Findings;
 use voting_count::sentences::{ENGLISH, Sentence};
 use voting_count::{BallotBox, Contest, Count, CountMethodId, Rules, Thresholds};
 
-const PEOPLE: [&str; 4] = ["Ada", "Bob", "Cyd", "Dee"];
-
-fn bylaws(rules: Value) -> Bylaws {
-    serde_json::from_value(rules).unwrap()
-}
-
-fn english(sentences: &[Sentence]) -> Vec<String> {
-    sentences.iter().map(ToString::to_string).collect()
-}
+use crate::elections::{PEOPLE, bylaws, english};
 
 fn read(contest: &Contest, rules: Value) -> Vec<String> {
     english(&bylaws(rules).sentences(contest, false))

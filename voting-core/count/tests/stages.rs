@@ -4,19 +4,15 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 use voting_count::bylaws::Bylaws;
-use voting_count::internal::{Counted, Crowd, Figures, Question, TieOutlook};
+use voting_count::internal::{Counted, Crowd, Figures, TieOutlook};
 use voting_count::ranking::Ranking;
 use voting_count::{
-    Amount, BallotBox, Comparison, Contest, Count, CountMethodId, Decision, Digest, Edition, Lot, MajorityBase, QuorumOf,
+    Amount, BallotBox, Comparison, Contest, Count, CountMethodId, Decision, Digest, Edition, MajorityBase, QuorumOf,
     RequiredMajority, Rules, Seed, Thresholds, TiePurpose, Ties,
 };
 
-use crate::elections::{NONE, a_woman, ballots, count, findings, labelled, rules};
+use crate::elections::{NONE, a_woman, ask, ballots, bylaws, count, findings, labelled, rules};
 use CountMethodId::{Approval, Borda, Dhondt, InstantRunoff, Plurality, Schulze, Score, ScottishStv, WigmStv};
-
-fn bylaws(document: &Value) -> Bylaws {
-    serde_json::from_value(document.clone()).unwrap()
-}
 
 fn without_bob(method: CountMethodId) -> Contest {
     Contest { withdrawn: vec![1], ..Contest::new("Chair", method, ["Ada", "Bob", "Cyd"]) }
@@ -39,30 +35,13 @@ fn rankings_give_first_preferences_and_emptied_ballots() {
     let equal = Ranking::from_tiers([[0, 2]]);
     let rankings = [(&ada, 4), (&bob, 2), (&cyd, 1), (&equal, 3)];
     let read = |measure: &str| {
-        let bylaws = bylaws(&json!({"conditions": [{"measure": measure, "needs": 1}]}));
+        let bylaws = bylaws(json!({"conditions": [{"measure": measure, "needs": 1}]}));
         let figures = Figures::of_rankings(&without_bob(InstantRunoff), &bylaws, &rankings).unwrap();
         (figures.valid, figures.emptied, figures.invalid, figures.sums)
     };
     assert_eq!(read("valid-ballots"), (5, 2, 3, vec![4, 0, 1]));
     assert_eq!(read("turnout"), (5, 0, 3, vec![4, 0, 1]), "nothing asks for the emptied ballots");
     assert!(Figures::of_rankings(&without_bob(Plurality), Bylaws::none(), &rankings).is_none());
-}
-
-/// Asks a question as a ledger does. Its voters have weights.
-fn ask<T>(contest: &Contest, bylaws: &Bylaws, figures: &Figures, ask: impl FnOnce(&Question<'_>) -> T) -> T {
-    ask(&Question {
-        edition: Edition::LATEST,
-        contest,
-        settings: &contest.settings(),
-        bylaws,
-        is_by_head: false,
-        draws_list_ties: false,
-        figures,
-        views: &[],
-        office_holders: &[],
-        decisions: &[],
-        lot: Lot { seed: Digest::ZERO, contest: 0 },
-    })
 }
 
 fn office_holders(contest: &Contest, bylaws: &Bylaws, sums: &[u64]) -> Vec<String> {
@@ -75,10 +54,10 @@ fn office_holders(contest: &Contest, bylaws: &Bylaws, sums: &[u64]) -> Vec<Strin
 fn only_people_hold_an_office() {
     let board = Contest { seats: 3, ..Contest::new("Board", Plurality, ["Ada", "Abstain", "None of the above", "Bob"]) };
     assert_eq!(office_holders(&board, Bylaws::none(), &[4, 3, 2, 1]), ["Ada"]);
-    assert_eq!(office_holders(&board, &bylaws(&json!({"substitutes": 1})), &[4, 3, 2, 1]), ["Ada"]);
+    assert_eq!(office_holders(&board, &bylaws(json!({"substitutes": 1})), &[4, 3, 2, 1]), ["Ada"]);
     let council = Contest::new("Council", Dhondt, ["Red", "Blue"]);
     assert!(office_holders(&council, Bylaws::none(), &[2, 1]).is_empty());
-    let closed = bylaws(&json!({"lists": {}, "candidates": labelled("list", "Ann:Red Bea:Blue")}));
+    let closed = bylaws(json!({"lists": {}, "candidates": labelled("list", "Ann:Red Bea:Blue")}));
     assert_eq!(office_holders(&council, &closed, &[2, 1]), ["Ann"]);
 }
 
@@ -98,7 +77,7 @@ fn each_quota_is_rounded_in_its_own_way() {
 
 fn outlook(ballots: &BallotBox, rules: &Rules, mut document: Value) -> TieOutlook {
     document["ties"] = json!(["person"]);
-    ballots.tie_outlook(rules, &bylaws(&document), &[]).unwrap().unwrap()
+    ballots.tie_outlook(rules, &bylaws(document), &[]).unwrap().unwrap()
 }
 
 fn tied(outlook: &TieOutlook) -> Vec<(&str, u128)> {
@@ -118,7 +97,7 @@ fn a_tie_shows_the_votes_at_which_it_arose() {
     let mut document = terms;
     document["ties"] = json!(["person"]);
     let named = loop {
-        let open = elected.tie_outlook(&rules(ScottishStv, 3), &bylaws(&document), &decisions).unwrap().unwrap();
+        let open = elected.tie_outlook(&rules(ScottishStv, 3), &bylaws(document.clone()), &decisions).unwrap().unwrap();
         if open.tie.purpose == TiePurpose::Election {
             break open;
         }
@@ -222,7 +201,7 @@ fn of_shareholders(contest: &Contest, sums: &[u64]) -> Figures {
 #[test]
 fn each_condition_is_measured_in_its_own_unit() {
     let measured = |contest: &Contest, condition: Value| {
-        let bylaws = bylaws(&json!({"conditions": [condition]}));
+        let bylaws = bylaws(json!({"conditions": [condition]}));
         let counted = ask(contest, &bylaws, &of_shareholders(contest, &[40, 20]), |question| question.count());
         let check = &counted.findings.unwrap().conditions[0].checks[0];
         (check.figure, check.base.unwrap())
@@ -393,7 +372,7 @@ fn a_minimum_above_the_number_of_seats_leaves_no_filled_seat_vacant() {
     let council = Contest::new("Council", Dhondt, ["Red", "Blue"]);
     for (contest, document) in [(board, people), (council, lists)] {
         let figures = Figures::of_sums(&contest, &[2, 1], 3);
-        let found = ask(&contest, &bylaws(&document), &figures, |question| question.count()).findings.unwrap();
+        let found = ask(&contest, &bylaws(document), &figures, |question| question.count()).findings.unwrap();
         assert_eq!((found.seated.len(), found.shortfalls[0].missing, found.shortfalls[0].leaves_vacant), (1, 1, false));
     }
 }

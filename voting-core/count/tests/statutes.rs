@@ -7,6 +7,8 @@ use voting_count::{
     Ties,
 };
 
+use crate::elections::ballots;
+
 const BASES: [MajorityBase; 3] = [MajorityBase::Cast, MajorityBase::WithAbstentions, MajorityBase::Entitled];
 
 fn any_majority() -> impl Strategy<Value = RequiredMajority> {
@@ -140,11 +142,7 @@ fn under_stv_its_surplus_passes_to_a_fresh_copy() {
 
 #[test]
 fn under_stv_a_copy_without_votes_is_not_the_first_to_be_excluded() {
-    let mut ballots = BallotBox::new(["Ada", "Bob", "RON"]);
-    for (count, name) in [(3, "Ada"), (2, "Bob"), (3, "RON")] {
-        ballots.add_ranking(count * 10 + u64::from(name == "Ada"), [name]).unwrap();
-    }
-    ballots.add_ranking(20, ["Bob", "Ada"]).unwrap();
+    let ballots = ballots("Ada Bob RON", &[(31, "Ada"), (20, "Bob"), (30, "RON"), (20, "Bob Ada")]);
     for method in [ScottishStv, WigmStv, MeekStv] {
         let rules = Rules { seats: Some(2), thresholds: Thresholds::default().with_reopen(2), ..Rules::of(method) };
         let outcome = ballots.count(&rules).unwrap().outcome;
