@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
-use std::io::{self, Cursor, Read};
+use std::io::{self, Read};
 
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -11,6 +11,8 @@ use voting_ballot_files::ballots::{self, Advice, BallotFile, Ballots, Files, For
 use voting_ballot_files::workbooks::{packed, xlsx};
 use voting_count::CountMethodId;
 use voting_count::ranking::Ranking;
+
+use crate::support::{by, read_with};
 
 const NAMES: [&str; 4] = ["Ada", "Bob", "Cyd", "Dan"];
 
@@ -35,10 +37,6 @@ impl Files for Folder {
     fn open(&mut self, name: &str) -> io::Result<Box<dyn Read + '_>> {
         Ok(Box::new(self.0[name].as_slice()))
     }
-}
-
-fn read_with(bytes: impl AsRef<[u8]>, reading: &ReadOptions) -> Result<BallotFile, ReadError> {
-    ballots::read(&mut Cursor::new(bytes), reading)
 }
 
 fn read(bytes: impl AsRef<[u8]>) -> Result<BallotFile, ReadError> {
@@ -352,8 +350,7 @@ fn several_votes_for_one_candidate_are_scores() {
     assert_eq!(scores(read(range).unwrap()), [(1, vec![(1, 9)])]);
     let silent = report(&json!({}), marks).to_string();
     assert_eq!(read(&silent).unwrap_err().reason, Reason::Ambiguous(Setting::Method));
-    let by_score = ReadOptions { method: Some(CountMethodId::Score), ..ReadOptions::default() };
-    assert_eq!(scores(read_with(&silent, &by_score).unwrap()), [(1, vec![(1, 9)])]);
+    assert_eq!(scores(read_with(&silent, &by(CountMethodId::Score)).unwrap()), [(1, vec![(1, 9)])]);
 }
 
 #[test]

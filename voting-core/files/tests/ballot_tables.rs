@@ -1,28 +1,16 @@
 //! Ballot tables in common layouts: each gives the right winner or is refused as ambiguous.
 
-use std::io::Cursor;
-
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
-use voting_ballot_files::ballots::{self, Advice, BallotFile, Ballots, Format, ReadError, ReadOptions, Reason, Setting};
+use voting_ballot_files::ballots::{Advice, BallotFile, Ballots, Format, ReadError, ReadOptions, Reason, Setting};
 use voting_ballot_files::workbooks::{Value, ods, xlsx};
 use voting_ballot_files::{FileCount, FileCountError, Source};
 use voting_count::{CountMethodId, Digest, Rules};
 
+use crate::support::{by, names, notes, read_with};
+
 use CountMethodId::{Approval, Dhondt, InstantRunoff, Plurality, Schulze, Score};
-
-fn read(bytes: impl AsRef<[u8]>, reading: &ReadOptions) -> Result<BallotFile, ReadError> {
-    ballots::read(&mut Cursor::new(bytes.as_ref()), reading)
-}
-
-fn by(method: CountMethodId) -> ReadOptions {
-    ReadOptions { method: Some(method), ..ReadOptions::default() }
-}
-
-fn names(names: &[&str]) -> Vec<String> {
-    names.iter().map(|name| (*name).to_owned()).collect()
-}
 
 fn counted(file: BallotFile, method: CountMethodId) -> Result<FileCount, FileCountError> {
     Source { name: "ballots".to_owned(), digest: Digest::ZERO, file }.count(&Rules::of(method))
@@ -36,27 +24,23 @@ fn elected(text: &str, method: CountMethodId) -> Vec<String> {
 
 #[track_caller]
 fn elected_by(text: &str, reading: &ReadOptions) -> Vec<String> {
-    let file = read(text, reading).unwrap();
+    let file = read_with(text, reading).unwrap();
     counted(file, reading.method.unwrap()).unwrap().elected().into_iter().map(str::to_owned).collect()
-}
-
-fn notes(file: &BallotFile) -> String {
-    file.notes.iter().map(|note| format!("{note}\n")).collect()
 }
 
 #[track_caller]
 fn refused(text: &str, reading: &ReadOptions) -> ReadError {
-    read(text, reading).unwrap_err()
+    read_with(text, reading).unwrap_err()
 }
 
 #[test]
 fn a_column_that_is_no_candidate_is_never_elected() {
     let seats = "table,Ada,Bob,Cyd\n1,1,2,3\n1,1,3,2\n1,1,2,3\n4,2,1,3\n4,3,1,2\n";
     assert_eq!(elected(seats, InstantRunoff), ["Ada"], "with it, no line has the ranks 1, 2, 3");
-    assert!(notes(&read(seats, &by(InstantRunoff)).unwrap()).contains("`table` is not treated as a candidate"));
+    assert!(notes(&read_with(seats, &by(InstantRunoff)).unwrap()).contains("`table` is not treated as a candidate"));
     let scores = "ballot_id,precinct,Ada,Bob,Cyd\nP-001,12,1,5,0\nP-002,12,2,5,0\nP-003,14,5,4,1\n";
     assert_eq!(elected(scores, Score), ["Bob"]);
-    assert!(notes(&read(scores, &by(Score)).unwrap()).contains("not read: ballot_id, precinct"));
+    assert!(notes(&read_with(scores, &by(Score)).unwrap()).contains("not read: ballot_id, precinct"));
     // The ranks show that "Ward" is a candidate's surname here.
     assert_eq!(elected("Ward,Lark,Moor\n1,2,3\n1,3,2\n2,1,3\n", InstantRunoff), ["Ward"]);
 }
@@ -64,7 +48,7 @@ fn a_column_that_is_no_candidate_is_never_elected() {
 #[test]
 fn where_a_column_may_be_a_candidate_and_it_matters_somebody_has_to_say() {
     let text = "ward,Ada,Bob\n9,5,3\n9,2,4\n8,5,4\n";
-    let file = read(text, &by(Score)).unwrap();
+    let file = read_with(text, &by(Score)).unwrap();
     assert_eq!(file.doubts.len(), 1);
     let error = counted(file, Score).unwrap_err();
     assert_eq!(error, FileCountError::Doubt { columns: names(&["ward"]), with: names(&["ward"]), without: names(&["Ada"]) });
@@ -72,7 +56,7 @@ fn where_a_column_may_be_a_candidate_and_it_matters_somebody_has_to_say() {
     assert_eq!(elected_by(text, &said), ["Ada"]);
     let said = ReadOptions { candidates: names(&["ward", "Ada", "Bob"]), ..by(Score) };
     assert_eq!(elected_by(text, &said), ["ward"]);
-    let harmless = read("ward,Ada,Bob\n1,5,3\n1,2,4\n2,5,4\n", &by(Score)).unwrap();
+    let harmless = read_with("ward,Ada,Bob\n1,5,3\n1,2,4\n2,5,4\n", &by(Score)).unwrap();
     let counted = counted(harmless, Score).unwrap();
     assert_eq!((counted.elected(), counted.text().contains("ward")), (vec!["Ada"], false), "it makes no difference");
 }
@@ -96,7 +80,7 @@ fn columns_say_how_many_ballots_are_alike() {
 fn several_names_in_a_cell_are_several_marks() {
     for cell in ["Cyd|Dan", "\"Cyd\nDan\"", "Cyd; Dan", "Cyd/Dan"] {
         let text = format!("rank1,rank2,count\nAda,Cyd,2\nAda,Dan,2\nBob,,3\n{cell},Bob,2\nCyd,,1\nDan,,1\n");
-        let counted = counted(read(&text, &by(InstantRunoff)).unwrap(), InstantRunoff).unwrap();
+        let counted = counted(read_with(&text, &by(InstantRunoff)).unwrap(), InstantRunoff).unwrap();
         assert_eq!((counted.elected(), counted.text().contains("invalid     2")), (vec!["Ada"], true), "{cell}");
     }
     assert_eq!(elected("rank1,rank2\nAC/DC,Abba\nAC/DC,Abba\nAbba,AC/DC\n", InstantRunoff), ["AC/DC"], "one name");
@@ -110,20 +94,20 @@ fn answers_are_no_people() {
     }
     let listed = ReadOptions { candidates: names(&["Yes", "No", "Abstain"]), ..by(Plurality) };
     assert_eq!(elected_by("rank1,count\nAbstain,9\nYes,3\nNo,2\n", &listed), ["Abstain"], "unless somebody says so");
-    let civs = read("Ada,Bob,Cyd\n1,2,3\nNo opinion,1,2\n", &by(Schulze)).unwrap();
+    let civs = read_with("Ada,Bob,Cyd\n1,2,3\nNo opinion,1,2\n", &by(Schulze)).unwrap();
     assert!(civs.has_no_opinions);
-    let dash = read("Ada,Bob,Cyd\n1,2,3\n-,1,2\n", &by(Schulze)).unwrap();
+    let dash = read_with("Ada,Bob,Cyd\n1,2,3\n-,1,2\n", &by(Schulze)).unwrap();
     assert!(!dash.has_no_opinions && dash.notes.iter().any(|note| note.parts().1 == Some(Advice::CountAsNoOpinion)));
 }
 
 #[test]
 fn who_is_there_twice_is_told() {
-    let said = notes(&read("voter id,rank1\n7,Ada\n8,Bob\n9,Bob\n7,Ada\n7,Ada\n", &by(Plurality)).unwrap());
+    let said = notes(&read_with("voter id,rank1\n7,Ada\n8,Bob\n9,Bob\n7,Ada\n7,Ada\n", &by(Plurality)).unwrap());
     assert!(said.contains("voter id 7 appears more than once, and counts 3 times: lines 2, 5, 6"), "{said}");
-    assert!(!notes(&read("voter id,rank1\n7,Ada\n8,Bob\n", &by(Plurality)).unwrap()).contains("more than once"));
+    assert!(!notes(&read_with("voter id,rank1\n7,Ada\n8,Bob\n", &by(Plurality)).unwrap()).contains("more than once"));
     for of_the_batch in ["RecordId", "Record ID"] {
         let text = format!("{of_the_batch},rank1\n1,Ada\n2,Bob\n1,Ada\n");
-        assert_eq!(notes(&read(&text, &by(Plurality)).unwrap()), format!("columns that are not read: {of_the_batch}\n"));
+        assert_eq!(notes(&read_with(&text, &by(Plurality)).unwrap()), format!("columns that are not read: {of_the_batch}\n"));
     }
 }
 
@@ -137,9 +121,9 @@ fn sums_and_empty_rows_are_no_ballots() {
         ("Board 2026\n\nvoter,Ada,Bob\n1,9,2\n2,0,8\n", 2),
         ("```\nvoter,Ada,Bob\n1,9,2\n2,0,8\n```\n", 2),
     ] {
-        assert_eq!(read(text, &by(Score)).unwrap().lines, rows, "{text}");
+        assert_eq!(read_with(text, &by(Score)).unwrap().lines, rows, "{text}");
     }
-    assert_eq!(read("rank1,count\nAda,3\nBob,4\nTotal,7\n", &by(Plurality)).unwrap().candidates, ["Ada", "Bob"]);
+    assert_eq!(read_with("rank1,count\nAda,3\nBob,4\nTotal,7\n", &by(Plurality)).unwrap().candidates, ["Ada", "Bob"]);
 }
 
 #[test]
@@ -148,10 +132,10 @@ fn a_name_counts_for_one_candidate_however_it_is_written() {
     assert_eq!(elected("rank1,count\nAda,2\nAda\u{200b},2\nBob,3\n", Plurality), ["Ada"]);
     assert_eq!(elected("rank1\nAda\nBob\nBob\n\u{feff}Ada\nAda\n", Plurality), ["Ada"]);
     let typo = "rank1,count\nAda Lark,3\nada lark,1\nAda Larc,1\nBob Moor,4\n";
-    assert!(notes(&read(typo, &by(Plurality)).unwrap()).contains("nearly the same name"));
+    assert!(notes(&read_with(typo, &by(Plurality)).unwrap()).contains("nearly the same name"));
     let listed = ReadOptions { candidates: names(&["Ada Lark", "Bob Moor"]), ..by(Plurality) };
     assert_eq!(elected_by(typo, &listed), ["Ada Lark"]);
-    assert!(notes(&read(typo, &listed).unwrap()).contains("line 4: `Ada Larc`"));
+    assert!(notes(&read_with(typo, &listed).unwrap()).contains("line 4: `Ada Larc`"));
 }
 
 #[test]
@@ -182,7 +166,7 @@ fn exports_of_forms_are_read_as_they_are() {
 fn exports_of_voting_machines_are_read_as_they_are() {
     let dominion = "\"Invented election\",\"5.17.17.1\",,,,,,,,\n,,,,,,\"Chair (Number of positions=1, Number of ranks=2)\",\"Chair (Number of positions=1, Number of ranks=2)\",\"Chair (Number of positions=1, Number of ranks=2)\",\"Chair (Number of positions=1, Number of ranks=2)\"\n\
                     ,,,,,,Ada(1),Bob(1),Ada(2),Bob(2)\nCvrNumber,TabulatorNum,BatchId,RecordId,ImprintedId,BallotType,,,,\n1,1,1,1,1-1-1,A,1,0,0,1\n2,1,1,2,1-1-2,A,0,1,0,0\n3,1,1,3,1-1-3,A,1,0,0,0\n";
-    let file = read(dominion, &by(InstantRunoff)).unwrap();
+    let file = read_with(dominion, &by(InstantRunoff)).unwrap();
     assert_eq!(
         (file.format, file.title.as_str(), file.seats, file.candidates.as_slice()),
         (Format::CsvGrid, "Chair", Some(1), &names(&["Ada", "Bob"])[..])
@@ -207,7 +191,7 @@ fn exports_of_voting_machines_are_read_as_they_are() {
 fn other_layouts_are_told_by_what_is_in_them() {
     assert_eq!(elected("voter,rank,candidate\n1,1,2\n1,2,1\n2,1,2\n3,1,1\n3,2,2\n", InstantRunoff), ["2"]);
     let apart = "voter,rank,candidate\n1,1,Bob\n2,1,Bob\n3,1,Ada\n1,2,Ada\n3,2,Bob\n";
-    assert_eq!(read(apart, &by(InstantRunoff)).unwrap().lines, 3, "by rank, not by voter");
+    assert_eq!(read_with(apart, &by(InstantRunoff)).unwrap().lines, 3, "by rank, not by voter");
     assert_eq!(elected("voter,candidate,score\n1,Ada,5\n1,Bob,1\n2,Bob,3\n", Score), ["Ada"]);
     assert_eq!(elected("Ada,Bob,Cyd\n1,1,0\n0,1,0\n1,0,1\n0,1,1\n", Approval), ["Bob"]);
     assert_eq!(elected("Ada,Bob\nx,\n,x\n,x\n", Plurality), ["Bob"]);
@@ -220,7 +204,7 @@ fn other_layouts_are_told_by_what_is_in_them() {
     assert_eq!(elected("Ada\nBob\nAda\n", Plurality), ["Ada"], "a vote in each line");
     assert_eq!(elected("Ada,Bob\nBob,Ada\nAda,\n", InstantRunoff), ["Ada"], "no headings, the first choice on the left");
     assert_eq!(
-        counted(read("list,votes\nGreen,1200\nBlue,900\nRed,400\n", &by(Dhondt)).unwrap(), Dhondt).unwrap().elected(),
+        counted(read_with("list,votes\nGreen,1200\nBlue,900\nRed,400\n", &by(Dhondt)).unwrap(), Dhondt).unwrap().elected(),
         ["Green"]
     );
 }
@@ -262,18 +246,18 @@ fn workbooks_are_tables_too() {
     ];
     let notes_sheet: [&[Value<'_>]; 1] = [&[Value::Text("Counted on Monday")]];
     for bytes in [xlsx(&[&rows]), ods(&rows), xlsx(&[&notes_sheet, &rows])] {
-        let file = read(&bytes, &by(InstantRunoff)).unwrap();
+        let file = read_with(&bytes, &by(InstantRunoff)).unwrap();
         assert_eq!((file.describe_format().as_str(), file.lines), ("workbook, a column per rank", 3));
         assert_eq!(counted(file, InstantRunoff).unwrap().elected(), ["Ada"]);
     }
     let two = xlsx(&[&rows, &rows]);
-    let error = read(&two, &by(InstantRunoff)).unwrap_err();
+    let error = read_with(&two, &by(InstantRunoff)).unwrap_err();
     assert!(
         error.reason == Reason::Ambiguous(Setting::Sheet) && error.advice == Advice::ChooseSheet(names(&["Sheet1", "Sheet2"])),
         "{error:?}"
     );
-    assert!(read(&two, &ReadOptions { sheet: Some("sheet2".to_owned()), ..by(InstantRunoff) }).is_ok());
-    assert!(read(&two, &ReadOptions { sheet: Some("3".to_owned()), ..by(InstantRunoff) }).is_err());
+    assert!(read_with(&two, &ReadOptions { sheet: Some("sheet2".to_owned()), ..by(InstantRunoff) }).is_ok());
+    assert!(read_with(&two, &ReadOptions { sheet: Some("3".to_owned()), ..by(InstantRunoff) }).is_err());
 }
 
 const NAMES: [&str; 5] = ["Ada Lark", "Moor, Bob", "Zoë", "Dan \"Dee\"", "Eve & Co"];
@@ -330,7 +314,7 @@ proptest! {
             let blank = vec![String::new(); NAMES.len()];
             let above = if title { vec![vec!["Ballots of 2026".to_owned()], blank.clone()] } else { Vec::new() };
             let rows = [above, rows, vec![blank; empty]].concat();
-            let file = read(saved(&rows, separator, ending, mark, every), &by(InstantRunoff)).unwrap();
+            let file = read_with(saved(&rows, separator, ending, mark, every), &by(InstantRunoff)).unwrap();
             prop_assert_eq!(file.lines, ballots.len() as u64);
             let said = said(&file);
             let total: u64 = said.iter().map(|(count, _)| count).sum();
@@ -341,7 +325,7 @@ proptest! {
 
     #[test]
     fn no_table_makes_it_panic(text in "(rank[12]|Choice 1|Ada|Bob|voter|count|Total|No opinion|[0-9]{1,3}|[,;\t\n\"|\\[\\]-]){0,60}", method in select(CountMethodId::ALL.to_vec())) {
-        if let Ok(file) = read(&text, &by(method)) {
+        if let Ok(file) = read_with(&text, &by(method)) {
             let _ = counted(file, method);
         }
     }

@@ -1,26 +1,23 @@
 //! Text formats and their variants: BLT, PrefLib, ABIF, the Condorcet Election Format and informal rankings.
-use std::io::Cursor;
 
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
-use voting_ballot_files::ballots::{self, BallotFile, Ballots, Format, ReadError, ReadOptions, Reason, Setting};
+use voting_ballot_files::ballots::{BallotFile, Ballots, Format, ReadError, ReadOptions, Reason, Setting};
 use voting_ballot_files::blt::BltBallot;
 use voting_count::CountMethodId;
 use voting_count::ranking::{Ranking, Tier};
 
+use crate::support::{by, notes, read_with};
+
 const NAMES: [&str; 4] = ["Ada Lark", "Bob Moor", "Cyd Reed", "Dan O'Neil"];
 
-fn read_as(text: &str, reading: &ReadOptions) -> Result<BallotFile, ReadError> {
-    ballots::read(&mut Cursor::new(text.as_bytes()), reading)
-}
-
 fn read(text: &str) -> BallotFile {
-    read_as(text, &ReadOptions::default()).unwrap_or_else(|error| panic!("{error}\n{text}"))
+    read_with(text, &ReadOptions::default()).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
 fn refused(text: &str) -> ReadError {
-    read_as(text, &ReadOptions::default()).expect_err(text)
+    read_with(text, &ReadOptions::default()).expect_err(text)
 }
 
 /// Formats a ranking as `Ada > Bob = Cyd`, without skipped ranks.
@@ -38,10 +35,6 @@ fn formatted(file: &BallotFile) -> Vec<String> {
         .collect();
     said.sort_unstable();
     said
-}
-
-fn notes(file: &BallotFile) -> String {
-    file.notes.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n")
 }
 
 #[test]
@@ -69,7 +62,7 @@ fn blt_of_councils_and_of_other_programs() {
 fn ballots_that_say_the_same_are_one_unless_somebody_wants_them_apart() {
     let text = "2 1\n1 1 0\n1 2 0\n1 1 0\n0\nAda\nBob\n";
     assert_eq!((formatted(&read(text)), read(text).lines), (vec!["1: Bob".into(), "2: Ada".into()], 3));
-    let apart = read_as(text, &ReadOptions { one_by_one: true, ..ReadOptions::default() }).unwrap();
+    let apart = read_with(text, &ReadOptions { one_by_one: true, ..ReadOptions::default() }).unwrap();
     assert_eq!(formatted(&apart), ["1: Ada", "1: Ada", "1: Bob"]);
 }
 
@@ -79,13 +72,13 @@ fn who_stands_decides_what_is_a_party() {
     let error = refused(text);
     assert_eq!((error.reason, error.line), (Reason::Ambiguous(Setting::Candidates), Some(5)));
     let reading = ReadOptions { candidates: vec!["Bob".into(), "Ada".into()], ..ReadOptions::default() };
-    assert_eq!(formatted(&read_as(text, &reading).unwrap()), ["5: Ada > Bob"]);
+    assert_eq!(formatted(&read_with(text, &reading).unwrap()), ["5: Ada > Bob"]);
 }
 
 #[test]
 fn others_than_those_who_stand_are_reported_and_not_counted() {
     let reading = ReadOptions { candidates: vec!["Cyd Reed".into(), "Ada Lark".into()], ..ReadOptions::default() };
-    let file = read_as("3 1\n-3\n5 1 2 3 0\n0\nada lark\nBob Moor\nCyd Reed\n", &reading).unwrap();
+    let file = read_with("3 1\n-3\n5 1 2 3 0\n0\nada lark\nBob Moor\nCyd Reed\n", &reading).unwrap();
     assert_eq!((file.candidates.join(", ").as_str(), file.withdrawn.as_slice()), ("Cyd Reed, Ada Lark, Bob Moor", &[0, 2][..]));
     assert_eq!(formatted(&file), ["5: Ada Lark > Bob Moor > Cyd Reed"]);
     assert!(notes(&file).contains("`Bob Moor` is not on the list"), "{}", notes(&file));
@@ -110,9 +103,8 @@ fn preflib_of_today_and_of_old() {
         (Format::PreflibCat, vec!["2: ".into(), "3: Bob".into(), "4: Ada = Bob".into()])
     );
     // Only the first category is approved, however many categories there are.
-    let approval = ReadOptions { method: Some(CountMethodId::Approval), ..ReadOptions::default() };
     let three = format!("{}{names}4: 1, 2, 3\n", categories.replace("CATEGORIES: 2", "CATEGORIES: 3"));
-    assert_eq!(formatted(&read_as(&three, &approval).unwrap()), ["4: Ada"]);
+    assert_eq!(formatted(&read_with(&three, &by(CountMethodId::Approval)).unwrap()), ["4: Ada"]);
     assert_eq!(formatted(&read(&three)), ["4: Ada > Bob"]);
     let pairs = refused(&format!("# DATA TYPE: wmd\n{names}1, 2, 0.5\n"));
     assert!(pairs.reason == Reason::Unknown && pairs.what.contains("wmd"), "{pairs}");
@@ -167,11 +159,11 @@ fn abif_has_short_names_and_scores() {
     assert_eq!((file.format, file.title.as_str()), (Format::Abif, "Invented poll"));
     assert_eq!(file.candidates, ["Cyd Reed, the third", "Ada Lark", "Bob M."], "whom the file lists come first");
     assert_eq!(formatted(&file), ["3: Cyd Reed, the third = Bob M. > Ada Lark", "4: Ada Lark > Cyd Reed, the third = Bob M."]);
-    let scored = ReadOptions { method: Some(CountMethodId::Score), ..ReadOptions::default() };
-    let Ballots::Scores(scores) = read_as(text, &scored).unwrap().ballots else { panic!("no scores") };
+    let scored = by(CountMethodId::Score);
+    let Ballots::Scores(scores) = read_with(text, &scored).unwrap().ballots else { panic!("no scores") };
     let given: Vec<_> = scores.iter().map(|ballot| (ballot.count, ballot.scores.to_vec())).collect();
     assert_eq!(given, [(4, vec![(0, 2), (1, 5), (2, 2)]), (3, vec![(0, 5), (1, 1), (2, 5)])]);
-    assert_eq!(read_as("4:Ada/101\n", &scored).unwrap_err().line, Some(1));
+    assert_eq!(read_with("4:Ada/101\n", &scored).unwrap_err().line, Some(1));
 }
 
 #[test]
@@ -321,8 +313,8 @@ proptest! {
         text in "([0-3]{1,2}|[A-C]|[=>,:;*^/# \n\"'\\[\\](){}|-]|Candidate 1){0,60}",
     ) {
         for method in [None, Some(CountMethodId::Score)] {
-            let _ = read_as(&format!("{begin}{text}"), &ReadOptions { method, ..ReadOptions::default() });
-            let _ = read_as(&format!("{begin}{text}"), &ReadOptions { method, candidates: vec!["A".into(), "C".into()], ..ReadOptions::default() });
+            let _ = read_with(format!("{begin}{text}"), &ReadOptions { method, ..ReadOptions::default() });
+            let _ = read_with(format!("{begin}{text}"), &ReadOptions { method, candidates: vec!["A".into(), "C".into()], ..ReadOptions::default() });
         }
     }
 }

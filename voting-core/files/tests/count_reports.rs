@@ -1,13 +1,15 @@
 //! Counting files with settings and statutes: their precedence, their errors, and how reports show them.
 
-use serde_json::{Value, json};
+use serde_json::json;
 use voting_ballot_files::ballots::{BallotFile, Ballots, Format};
 use voting_ballot_files::blt::Blt;
 use voting_ballot_files::rankings_csv::RankingsCsv;
-use voting_ballot_files::{FileCount, FileCountError, Source};
+use voting_ballot_files::{FileCountError, Source};
 use voting_count::{
     CountMethodId, Digest, Overvote, Rules, RulesError, STATUTES, Setting, Settings, SkippedRanks, Statute, Ties, Unranked,
 };
+
+use crate::support::json;
 
 /// Three ballots of five have no opinion of Ada.
 const NO_OPINION: &str = "Ada,Bob,Cyd\n1,2,3\n1,3,2\n-,1,2\n-,1,2\n-,2,1\n";
@@ -42,10 +44,6 @@ fn elected(text: &str, rules: Rules) -> String {
 
 fn refused(text: &str, rules: Rules) -> FileCountError {
     source(text).count(&rules).unwrap_err()
-}
-
-fn json(counted: &FileCount) -> Value {
-    serde_json::from_str(&counted.to_json().unwrap()).unwrap()
 }
 
 #[test]

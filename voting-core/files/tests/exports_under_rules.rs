@@ -1,12 +1,13 @@
 //! A contest's ballots and rules are written to files, and counted from those.
 
-use voting_ballot_files::ballots::Meanings;
 use voting_ballot_files::internal::{Choice, ReadsSelection};
 use voting_ballot_files::report::command_under;
 use voting_ballot_files::rules::{RulesFile, read_labels};
-use voting_ballot_files::{BallotFile, FileCount, FileCounter, ReadOptions};
+use voting_ballot_files::{BallotFile, FileCount, FileCounter};
 use voting_count::bylaws::Bylaws;
 use voting_count::{Contest, CountMethodId, Roll, Rules};
+
+use crate::support::{count_with, read_rules};
 
 const PEOPLE: &[u8] = b"Name,List\nAda,Red\nBob,Red\nCyd,Blue\n";
 
@@ -19,7 +20,7 @@ impl ReadsSelection<Cells> for BallotFile {
 }
 
 fn labelled(rules: &str) -> RulesFile {
-    let mut file = RulesFile::read(rules.as_bytes()).unwrap();
+    let mut file = read_rules(rules);
     file.add_labels(read_labels(PEOPLE).unwrap());
     file
 }
@@ -34,10 +35,8 @@ fn question(rules: &str) -> (Contest, Bylaws) {
 fn recounted((contest, bylaws): &(Contest, Bylaws), ballots: &[(Cells, u64)]) -> FileCount {
     let cast = ballots.iter().map(|(cells, weight)| (cells, *weight));
     let table = BallotFile::of_contest_under(contest, bylaws, cast, false).unwrap().to_csv().unwrap();
-    let file = RulesFile::read(RulesFile::of(contest, bylaws).to_toml().as_bytes()).unwrap();
-    let mut counter = FileCounter::new(Rules::of(contest.method), file);
-    let source = counter.read("council.csv", table.as_bytes(), &ReadOptions::default(), &Meanings::default()).unwrap();
-    counter.count(source).unwrap()
+    let file = read_rules(&RulesFile::of(contest, bylaws).to_toml());
+    count_with(FileCounter::new(Rules::of(contest.method), file), &table).unwrap()
 }
 
 #[test]

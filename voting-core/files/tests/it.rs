@@ -20,4 +20,5 @@ mod rule_examples;
 mod rules_files;
 mod shares;
 mod sheets;
+mod support;
 mod syntax;

@@ -1,26 +1,17 @@
 //! Labels that the rules need and nobody has, labels that no rule needs, and settings that have slipped among them.
 
-use voting_ballot_files::ballots::Meanings;
 use voting_ballot_files::rules::{RulesFile, check_labels, drop_unused_labels, read_labels};
-use voting_ballot_files::{FileCounter, ReadOptions};
 use voting_count::bylaws::Labelled;
-use voting_count::{Contest, CountMethodId, Edition, Rules};
+use voting_count::{Contest, CountMethodId, Edition};
+
+use crate::support::{count_with, counter, names, read_rules};
 
 const BALLOTS: &str = "vote\nAda\nBob\nAda\nBob\n";
 
-fn read(rules: &str) -> RulesFile {
-    RulesFile::read(rules.as_bytes()).unwrap()
-}
-
-fn names(names: &[&str]) -> Vec<String> {
-    names.iter().map(|name| (*name).to_owned()).collect()
-}
-
 fn elected(rules: &str, edition: Edition) -> Result<String, String> {
-    let mut counter = FileCounter::new(Rules::of(CountMethodId::Plurality), read(rules));
+    let mut counter = counter(rules);
     counter.edition = edition;
-    let source = counter.read("b.csv", BALLOTS.as_bytes(), &ReadOptions::default(), &Meanings::default()).unwrap();
-    counter.count(source).map(|counted| counted.elected().join(", ")).map_err(|error| error.to_string())
+    count_with(counter, BALLOTS).map(|counted| counted.elected().join(", ")).map_err(|error| error.to_string())
 }
 
 fn condition(selection: &str, labels: &str) -> String {
@@ -42,7 +33,7 @@ fn a_label_may_be_called_like_a_setting_if_a_rule_uses_it_or_several_have_it() {
         "limits = [{ label = 'Quota', at_most = 1 }]\ncandidates = [{ name = 'Ada', quota = 'youth' }]",
         "candidates = [{ name = 'Ada', quota = 'youth' }, { name = 'Bob', quota = 'open' }]",
     ] {
-        assert_eq!(read(rules).bylaws.candidates[0].get("quota"), Some("youth"));
+        assert_eq!(read_rules(rules).bylaws.candidates[0].get("quota"), Some("youth"));
     }
 }
 
@@ -64,7 +55,8 @@ fn a_condition_that_selects_nobody_is_refused_with_the_nearest_spelling() {
 
 #[test]
 fn a_label_of_its_people_cannot_select_a_list() {
-    let file = read(&format!("method = 'dhondt'\n{}", condition("except = ['minority=yes']", "list = 'Red', minority = 'yes'")));
+    let file =
+        read_rules(&format!("method = 'dhondt'\n{}", condition("except = ['minority=yes']", "list = 'Red', minority = 'yes'")));
     let options = names(&["Red", "Blue"]);
     let flaw = check_labels(&file.bylaws_for(&options).unwrap(), &options).unwrap_err();
     assert_eq!(flaw.field, "conditions[0].except");
@@ -76,15 +68,15 @@ fn the_rules_of_a_run_off_can_be_counted_without_the_labelled_candidate() {
     let rules =
         "conditions = [{ measure = 'votes', needs = 3, only = ['a=b'] }, { measure = 'votes', needs = 1, except = ['a=b'] }]";
     let run_off = Contest::new("Chair", CountMethodId::Plurality, ["Ada", "Bob"]);
-    let file = RulesFile::of(&run_off, &read(rules).bylaws);
-    assert_eq!(file.bylaws, read("conditions = [{ measure = 'votes', needs = 1 }]").bylaws);
+    let file = RulesFile::of(&run_off, &read_rules(rules).bylaws);
+    assert_eq!(file.bylaws, read_rules("conditions = [{ measure = 'votes', needs = 1 }]").bylaws);
 }
 
 #[test]
 fn the_exported_rules_can_be_read_when_a_label_has_lost_its_condition() {
     let run_off = Contest::new("Chair", CountMethodId::Plurality, ["Ada", "Bob"]);
-    let rules = read(&condition("only = ['majority=3:1']", "majority = '1:1'"));
-    let exported = read(&RulesFile::of(&run_off, &rules.bylaws).to_toml());
+    let rules = read_rules(&condition("only = ['majority=3:1']", "majority = '1:1'"));
+    let exported = read_rules(&RulesFile::of(&run_off, &rules.bylaws).to_toml());
     assert_eq!(exported.bylaws.candidates, [Labelled::new("Ada")]);
 }
 
@@ -105,7 +97,7 @@ fn years_and_dates_are_not_compared() {
 
 #[test]
 fn labels_that_no_rule_needs_are_named_and_dropped() {
-    let file = read(
+    let file = read_rules(
         "limits = [{ label = 'employer', at_most = 1 }]\n\
          candidates = [{ name = 'Ada', Employer = 'Acme', born = 1961-04-23, person = '7', list = 'Red' }]",
     );
@@ -125,7 +117,7 @@ fn every_label_that_a_rule_needs_is_kept() {
         ("ties = [{ lowest = 'Born' }, 'lot']\ncandidates = [{ name = 'Ada', born = 1961 }]", ["Ada"]),
         (&condition("only = ['Kind = statute']", "kind = 'statute'"), ["Ada"]),
     ] {
-        let file = read(rules);
+        let file = read_rules(rules);
         let mut bylaws = file.bylaws_for(&names(&options)).unwrap();
         drop_unused_labels(&mut bylaws);
         assert_eq!((bylaws.candidates[0].labels.len(), file.note_on_unused_labels(&[])), (1, None), "{rules}");
@@ -134,7 +126,7 @@ fn every_label_that_a_rule_needs_is_kept() {
 
 fn cautions(rules: &str) -> Vec<String> {
     let contest = Contest::new("Chair", CountMethodId::Plurality, ["Ada", "Bob", "None of the above"]);
-    read(rules).bylaws.cautions(&contest).iter().map(ToString::to_string).collect()
+    read_rules(rules).bylaws.cautions(&contest).iter().map(ToString::to_string).collect()
 }
 
 #[test]
@@ -162,7 +154,7 @@ fn a_value_that_only_adds_words_to_another_gets_a_caution() {
 
 #[test]
 fn a_misspelt_heading_of_a_table_is_suggested() {
-    let mut file = read("conditions = [{ measure = 'votes', needs = '3/4', only = ['majority=3:1'] }]");
+    let mut file = read_rules("conditions = [{ measure = 'votes', needs = '3/4', only = ['majority=3:1'] }]");
     file.add_labels(read_labels(b"option,majority needed,phone\nAmend,3:1,555\n").unwrap());
     assert_eq!(file.bylaws.candidates[0].get("phone"), None);
     let options = names(&["Amend"]);
@@ -179,7 +171,7 @@ fn a_misspelt_label_of_a_limit_or_a_reserved_seat_is_refused_with_a_suggestion()
     let reserved = rules("value = 'woman', at_least = 1");
     let error = elected(&reserved, Edition::LATEST).unwrap_err();
     assert!(error.contains("did you mean `gendre`?"), "{error}");
-    let note = read(&reserved).note_on_unused_labels(&[]).unwrap();
+    let note = read_rules(&reserved).note_on_unused_labels(&[]).unwrap();
     assert!(note.ends_with("The rules ask for `gender`, which nobody has; did you mean `gendre`?"), "{note}");
 }
 
@@ -197,5 +189,5 @@ fn a_maximum_for_a_value_that_nobody_has_is_refused_and_is_not_exported() {
     assert!(error.contains("would apply to nobody; did you mean `Acme`?"), "{error}");
     assert_eq!(elected(&rules.replace("Acne", "ACME"), Edition::LATEST).as_deref(), Ok("Bob"));
     let run_off = Contest::new("Chair", CountMethodId::Plurality, ["Ada", "Bob"]);
-    assert_eq!(RulesFile::of(&run_off, &read(rules).bylaws).bylaws.limits, []);
+    assert_eq!(RulesFile::of(&run_off, &read_rules(rules).bylaws).bylaws.limits, []);
 }

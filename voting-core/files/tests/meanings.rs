@@ -6,13 +6,7 @@ use voting_ballot_files::{FileCount, FileCountError, OpenError, ReadError, ReadO
 use voting_count::CountMethodId::{self, Approval, Dhondt, InstantRunoff, Plurality, SainteLague, Schulze, Score};
 use voting_count::{Contest, Majority, Roll, Rules, Thresholds, Ties};
 
-fn by(method: CountMethodId) -> ReadOptions {
-    ReadOptions { method: Some(method), ..ReadOptions::default() }
-}
-
-fn names(names: &[&str]) -> Vec<String> {
-    names.iter().map(|name| (*name).to_owned()).collect()
-}
+use crate::support::{by, names, notes};
 
 fn read_with(text: &str, options: &ReadOptions, best: Option<Best>) -> Result<Source, ReadError> {
     Source::from_reader_with("ballots", text.as_bytes(), options, &Meanings::default().with_best(best)).map_err(|error| match error
@@ -30,10 +24,6 @@ fn read(text: &str, method: CountMethodId) -> Source {
 #[track_caller]
 fn refused(text: &str, method: CountMethodId) -> ReadError {
     read_with(text, &by(method), None).unwrap_err()
-}
-
-fn notes(source: &Source) -> String {
-    source.file.notes.iter().map(|note| format!("{note}\n")).collect()
 }
 
 /// Each option with its total, in the order of the options.
@@ -71,7 +61,11 @@ fn the_side_of_an_answer_never_follows_from_sorting() {
     for (yes, no) in [("Support", "Oppose"), ("Zustimmung", "Ablehnung"), ("Voor", "Tegen"), ("Ie", "Na"), ("Yes vote", "No vote")]
     {
         let source = read(&form("Motion", &[yes, no, no]), Plurality).settle_doubts(&motion()).unwrap();
-        assert!(notes(&source).contains(&format!("`{yes}` is read as a vote for the motion; `{no}` is")), "{}", notes(&source));
+        assert!(
+            notes(&source.file).contains(&format!("`{yes}` is read as a vote for the motion; `{no}` is")),
+            "{}",
+            notes(&source.file)
+        );
         let count = source.count(&motion()).unwrap();
         assert_eq!(figures(&count), format!("{yes} 1, {no} 2"));
         assert!(count.text().contains("The motion is rejected.") && count.page().contains(&format!("<dt>for</dt><dd>{yes}</dd>")));
@@ -141,13 +135,13 @@ fn several_questions_are_counted_one_at_a_time() {
 fn a_ballot_is_no_heading() {
     let text = "Ada,Bob\nYes,Yes\nYes,Yes\nYes,No\nNo,No\nNo,Yes\nYes,No\nYes,No\n";
     assert_eq!(counted(text, Approval), "Ada 5, Bob 3");
-    assert!(notes(&read(text, Approval)).contains("`Yes` as a vote for them, and `No` as no vote"));
+    assert!(notes(&read(text, Approval).file).contains("`Yes` as a vote for them, and `No` as no vote"));
     assert_eq!(counted("Vote\nYes\nNo\nYes\nYes\nNo\n", Plurality), "No 2, Yes 3");
     assert_eq!(counted("No\nYes\nYes\n", Plurality), "No 1, Yes 2");
     assert_eq!(counted("Yes,No\nx,\n,x\n,x\n", Plurality), "Yes 1, No 2");
     assert_eq!(counted("Outing\nZoo\nZoo\nParty\nZoo\n", Plurality), "Party 1, Zoo 3");
     assert_eq!(counted("Ada,Bob,Why\n1,2,no comment\n2,1,\n1,2,\n", Plurality), "Ada 2, Bob 1");
-    assert!(notes(&read("Board\n\nAda,Bob\n1,2\n", Plurality)).contains("line 3 is read as the headings"));
+    assert!(notes(&read("Board\n\nAda,Bob\n1,2\n", Plurality).file).contains("line 3 is read as the headings"));
 }
 
 #[test]
@@ -198,7 +192,7 @@ fn blt_follows_the_rule_for_repeated_candidates() {
     for text in [blt, csv] {
         for (rule, winner) in [(Repeated::Ignore, "Bob"), (Repeated::Exhaust, "Ada")] {
             let source = read(text, InstantRunoff);
-            assert!(notes(&source).contains("twice, the first in line 4"));
+            assert!(notes(&source.file).contains("twice, the first in line 4"));
             let source = Source { file: source.file.with_repeated(rule), ..source };
             assert_eq!(source.count(&Rules::of(InstantRunoff)).unwrap().elected(), [winner]);
         }
@@ -276,7 +270,7 @@ fn blank_and_spoilt_ballots_mean_the_same_in_every_layout() {
         ] {
             let count = |listed: &[&str]| {
                 let source = read_with(&text, &ReadOptions { candidates: names(listed), ..by(Plurality) }, None).unwrap();
-                (notes(&source), source.count(&Rules::of(Plurality)).unwrap())
+                (notes(&source.file), source.count(&Rules::of(Plurality)).unwrap())
             };
             let (notes, counted) = count(&[]);
             assert!(notes.contains(&format!("`{word}`")), "{text}{notes}");
@@ -312,10 +306,10 @@ fn a_line_break_or_markup_makes_no_new_candidate_in_silence() {
     for heading in ["rank1", "Your vote"] {
         assert_eq!(counted(&format!("{heading}\nAda Lark\n\"Ada\nLark\"\nBob\n"), Plurality), "Ada Lark 2, Bob 1");
     }
-    assert!(notes(&read("rank1\nBob\n\"Ada\nLark\"\n", Plurality)).contains("line 3: a cell has a line break"));
+    assert!(notes(&read("rank1\nBob\n\"Ada\nLark\"\n", Plurality).file).contains("line 3: a cell has a line break"));
     for copied in ["**Ada Lark**", "<b>Ada Lark</b>&nbsp;"] {
         let text = format!("rank1\nAda Lark\n{copied}\nBob\n");
-        assert!(notes(&read(&text, Plurality)).contains("nearly the same name"), "{copied}");
+        assert!(notes(&read(&text, Plurality).file).contains("nearly the same name"), "{copied}");
         let listed = read_with(&text, &ReadOptions { candidates: names(&["Ada Lark", "Bob"]), ..by(Plurality) }, None).unwrap();
         assert_eq!(figures(&listed.count(&Rules::of(Plurality)).unwrap()), "Ada Lark 2, Bob 1");
     }
@@ -357,7 +351,7 @@ fn an_answer_that_its_comma_splits_is_refused() {
 fn spoilt_and_blank_ballots_win_no_seats() {
     for word in ["Spoilt", "Invalid", "Ungültig", "Nul", "Nulo", "En blanco", "Blanc", "Avstår", "Wstrzymuję się"] {
         let source = read(&format!("list,votes\nRed,60\nBlue,30\n{word},90\n"), Dhondt);
-        assert!(notes(&source).contains(word), "{word}");
+        assert!(notes(&source.file).contains(word), "{word}");
         assert_eq!(source.count(&Rules { seats: Some(3), ..Rules::of(Dhondt) }).unwrap().candidates, ["Blue", "Red"]);
         assert_eq!(figures(&read(&form("Motion", &["Yes", "No", word]), Plurality).count(&motion()).unwrap()), "Yes 1, No 1");
     }
@@ -368,12 +362,13 @@ fn words_for_the_same_side_add_up_in_a_motion() {
     for (yes, no) in [("A favor", "En contra"), ("Sí", "No")] {
         let options = ReadOptions { candidates: names(&[yes, no]), ..by(Plurality) };
         let source = read_with(&form("Voto", &[yes, "Si", "Si", no, no]), &options, None).unwrap();
-        assert!(notes(&source).contains(&format!("`Si` is read as `{yes}`")));
+        assert!(notes(&source.file).contains(&format!("`Si` is read as `{yes}`")));
         assert_eq!(figures(&source.count(&motion()).unwrap()), format!("{yes} 3, {no} 2"));
     }
     let source = read(&form("Motion", &["Yes", "Aye", "No"]), Plurality);
     assert!(
-        notes(&source).contains("only a motion") && !notes(&source.settle_doubts(&motion()).unwrap()).contains("only a motion")
+        notes(&source.file).contains("only a motion")
+            && !notes(&source.settle_doubts(&motion()).unwrap().file).contains("only a motion")
     );
 }
 

@@ -1,37 +1,19 @@
 //! Counts files under an organisation's own rules, and reads the reports.
 
-use serde_json::{Value, json};
-use voting_ballot_files::ballots::Meanings;
+use serde_json::json;
 use voting_ballot_files::report::command_under;
 use voting_ballot_files::rules::RulesFile;
-use voting_ballot_files::{FileCount, FileCountError, FileCounter, ReadOptions, Source};
+use voting_ballot_files::{FileCount, FileCountError, FileCounter, Source};
 use voting_count::{Contest, CountMethodId, Decision, Roll, Rules};
 
+use crate::support::{STV, by, count, count_with, counter, json, read_for};
+
 const PEOPLE: &str = "list;candidate;votes\nRed;Ada;30\nRed;Bob;36\nRed;Cyd;4\nBlue;Dan;9\nBlue;Eve;21\nInvalid;;3\nTotal;;103\n";
-const STV: &str = "40: Ada\n35: Bob > Dan\n15: Cyd\n10: Dan\n";
 const CAP: &str = "method = 'scottish-stv'\nseats = 2\nlimits = [{ label = 'employer', at_most = 1 }]\n\
                    candidates = [{ name = 'Ada', employer = 'A<b>' }, { name = 'Bob', employer = 'A<b>' }]\n";
 
-fn counter(rules: &str) -> FileCounter {
-    FileCounter::new(Rules::of(CountMethodId::Plurality), RulesFile::read(rules.as_bytes()).unwrap())
-}
-
-fn count_with(mut counter: FileCounter, ballots: &str) -> Result<FileCount, FileCountError> {
-    let source = counter.read("ballots.csv", ballots.as_bytes(), &ReadOptions::default(), &Meanings::default()).unwrap();
-    counter.count(source)
-}
-
-fn count(rules: &str, ballots: &str) -> FileCount {
-    count_with(counter(rules), ballots).unwrap()
-}
-
-fn json(counted: &FileCount) -> Value {
-    serde_json::from_str(&counted.to_json().unwrap()).unwrap()
-}
-
 fn plainly(ballots: &str, rules: &Rules) -> FileCount {
-    let options = ReadOptions { method: Some(rules.method), ..ReadOptions::default() };
-    Source::from_reader("ballots.csv", ballots.as_bytes(), &options).unwrap().count(rules).unwrap()
+    Source::from_reader("ballots.csv", ballots.as_bytes(), &by(rules.method)).unwrap().count(rules).unwrap()
 }
 
 #[test]
@@ -155,7 +137,7 @@ fn a_ballot_with_too_many_marks_is_invalid() {
 #[test]
 fn a_table_of_lists_and_votes_is_called_that() {
     let (mut counter, table) = (counter("method = 'dhondt'\nseats = 3"), "list,votes\nRed,50\nBlue,30\n");
-    let source = counter.read("lists.csv", table.as_bytes(), &ReadOptions::default(), &Meanings::default()).unwrap();
+    let source = read_for(&mut counter, table);
     assert_eq!(source.file.describe_format(), "CSV, a choice and its number of votes in each row");
 }
 
@@ -165,7 +147,7 @@ fn the_notes_point_to_labels_that_look_alike() {
         "method = 'approval'\nseats = 2\nlimits = [{ label = 'firm', at_most = 1 }]\n\
          candidates = [{ name = 'Ada', firm = 'Acme' }, { name = 'Bob', firm = 'Acne' }]",
     );
-    let source = counter.read("ballots.csv", STV.as_bytes(), &ReadOptions::default(), &Meanings::default()).unwrap();
+    let source = read_for(&mut counter, STV);
     let notes = counter.settle_doubts(source).unwrap().file.notes;
     assert!(notes.iter().any(|note| note.0.contains("“firm: Acme” and “firm: Acne” look alike")), "{notes:?}");
 }

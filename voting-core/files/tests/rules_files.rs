@@ -7,15 +7,9 @@ use voting_ballot_files::workbooks::{Value as Cell, xlsx};
 use voting_count::bylaws::{BallotKind, Bylaws, FurtherMethod, Labelled, Limit, Lists, TieStep};
 use voting_count::{Contest, CountMethodId};
 
+use crate::support::{names, read_rules};
+
 const RULES: &str = "name = 'Comité'\nmethod = 'schulze'\n\n[[limits]]\nlabel = 'employer'\nat_most = 2\n";
-
-fn read(text: &str) -> RulesFile {
-    RulesFile::read(text.as_bytes()).unwrap()
-}
-
-fn names(names: &[&str]) -> Vec<String> {
-    names.iter().map(|name| (*name).to_owned()).collect()
-}
 
 #[test]
 fn rules_are_read_in_any_encoding_and_as_json() {
@@ -24,11 +18,11 @@ fn rules_are_read_in_any_encoding_and_as_json() {
         json!({ "name": "Comite\u{301}", "method": "schulze", "seats": null, "limits": [{ "label": "employer", "at_most": 2 }] });
     let utf_16 = windows.encode_utf16().flat_map(u16::to_le_bytes).collect();
     for bytes in [windows.clone().into_bytes(), utf_16, json.to_string().into_bytes()] {
-        assert_eq!(RulesFile::read(&bytes), Ok(read(RULES)));
+        assert_eq!(RulesFile::read(&bytes), Ok(read_rules(RULES)));
     }
-    assert_eq!(serde_json::from_value::<RulesFile>(json).unwrap(), read(RULES));
+    assert_eq!(serde_json::from_value::<RulesFile>(json).unwrap(), read_rules(RULES));
     let ada = Labelled::new("Ada").with("born", "1961-04-23").with("place", "3");
-    assert_eq!(read("candidates = [{ name = 'Ada', born = 1961-04-23, place = 3 }]").bylaws.candidates, [ada]);
+    assert_eq!(read_rules("candidates = [{ name = 'Ada', born = 1961-04-23, place = 3 }]").bylaws.candidates, [ada]);
 }
 
 #[test]
@@ -58,7 +52,7 @@ fn a_mistake_has_its_line_its_key_and_a_way_out() {
 
 #[test]
 fn names_and_labels_match_whatever_their_capitals() {
-    let file = read(
+    let file = read_rules(
         "default_option = 'NONE'\nlimits = [{ label = 'employer', at_most = 1, held = { acme = 1 } }]\n\
          candidates = [{ name = 'ada  lark', Employer = 'Acme' }, { name = 'Bob', EMPLOYER = 'ACME' }]",
     );
@@ -82,12 +76,16 @@ fn a_file_decides_the_method_that_its_contest_names() {
         (people, Some(Approval), Some(FurtherMethod::Dhondt)),
         (&format!("{people}\nmarks = 1"), Some(Plurality), Some(FurtherMethod::Dhondt)),
     ] {
-        assert_eq!((read(text).contest_method(None), read(text).bylaws_for(&[]).unwrap().method), (method, further), "{text}");
+        assert_eq!(
+            (read_rules(text).contest_method(None), read_rules(text).bylaws_for(&[]).unwrap().method),
+            (method, further),
+            "{text}"
+        );
     }
     for (text, field) in
         [("ballot = 'people'", "method"), ("method = 'borda'\npoints = 3", "points"), ("motion = true\npoints = 3", "motion")]
     {
-        assert_eq!(read(text).bylaws_for(&[]).unwrap_err().field, field);
+        assert_eq!(read_rules(text).bylaws_for(&[]).unwrap_err().field, field);
     }
 }
 
@@ -130,7 +128,7 @@ fn labels_are_read_from_any_spreadsheet() {
 
 #[test]
 fn labels_that_no_rule_uses_are_not_kept() {
-    let mut file = read(RULES);
+    let mut file = read_rules(RULES);
     file.add_labels(read_labels(b"name,employer,email\nAda,Acme,ada@example.org\n").unwrap());
     assert_eq!(file.bylaws.candidates, [Labelled::new("Ada").with("employer", "Acme")]);
 }

@@ -1,32 +1,14 @@
 //! What a returning officer needs to defend a count: every recount, the figures of a tie, and the right names for seats and ties.
 
-use serde_json::{Value, json};
-use voting_ballot_files::ballots::Meanings;
+use serde_json::json;
 use voting_ballot_files::report::command_as_counted;
-use voting_ballot_files::rules::RulesFile;
-use voting_ballot_files::{FileCount, FileCountError, FileCounter, ReadOptions};
-use voting_count::{CountMethodId, Digest, Edition, Lot, Rules, Seed};
+use voting_ballot_files::{FileCountError, FileCounter};
+use voting_count::{Digest, Edition, Lot, Seed};
 
-const STV: &str = "40: Ada\n35: Bob > Dan\n15: Cyd\n10: Dan\n";
+use crate::support::{STV, count, count_with, counter, json, read_for};
+
 const RECOUNT: &str = "method = 'scottish-stv'\nseats = 2\nstv_limits = 'recount'\nlimits = [{ label = 'employer', at_most = 1 }]\n\
                        candidates = [{ name = 'Ada', employer = 'Acme' }, { name = 'Bob', employer = 'Acme' }]\n";
-
-fn counter(rules: &str) -> FileCounter {
-    FileCounter::new(Rules::of(CountMethodId::Plurality), RulesFile::read(rules.as_bytes()).unwrap())
-}
-
-fn count_with(mut counter: FileCounter, ballots: &str) -> Result<FileCount, FileCountError> {
-    let source = counter.read("ballots.txt", ballots.as_bytes(), &ReadOptions::default(), &Meanings::default()).unwrap();
-    counter.count(source)
-}
-
-fn count(rules: &str, ballots: &str) -> FileCount {
-    count_with(counter(rules), ballots).unwrap()
-}
-
-fn json(counted: &FileCount) -> Value {
-    serde_json::from_str(&counted.to_json().unwrap()).unwrap()
-}
 
 /// Returns the words of the first line below a heading that has this name.
 fn row<'a>(text: &'a str, heading: &str, name: &str) -> Vec<&'a str> {
@@ -172,7 +154,7 @@ fn a_person_decides_which_list_gives_way() {
 fn none_of_the_above_needs_no_label_but_gets_a_caution() {
     let notes = |counter: &mut FileCounter| {
         let ballots = "3 2\n5 1 0\n4 2 0\n2 3 0\n0\nAda\nBob\n\"None of the above\"\n";
-        let source = counter.read("ballots.blt", ballots.as_bytes(), &ReadOptions::default(), &Meanings::default()).unwrap();
+        let source = read_for(counter, ballots);
         counter.settle_doubts(source).unwrap().file.notes.iter().map(|note| note.0.as_str()).collect::<String>()
     };
     let mut counter = counter(
