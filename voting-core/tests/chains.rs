@@ -16,7 +16,7 @@ use voting_core::testing::chain::{authority_key, pseudonym};
 use voting_core::testing::{TestChain, ballot, definition, key};
 use voting_core::verify::{Check, Options, verify};
 
-use crate::common::bundles::bundle;
+use crate::common::bundles::{bundle, failed};
 
 /// The authorities change twice, and then two chains are added. The second holds an election, with a ballot before and after a
 /// third change, which all chains repeat.
@@ -148,10 +148,6 @@ fn addition(chain: &TestChain, number: u16) -> EpochChange {
 
 fn refusal(chain: &TestChain, entry: Entry) -> Option<Refusal> {
     chain.clone().append(&[entry]).err()
-}
-
-fn failed(bundle: &[u8]) -> Option<Check> {
-    verify(bundle, &Options::default()).failure.map(|failure| failure.check)
 }
 
 proptest! {

@@ -5,7 +5,6 @@ use voting_core::count::MajorityBase;
 use voting_core::election::{Charter, MAX_DESCRIPTION_BYTES, MAX_TEXT_BYTES, MAX_TITLE_BYTES, Phase, Terms};
 use voting_core::entry::{Act, Correction, Entry, MAX_REASON_BYTES, OfficerAct, Wording};
 use voting_core::state::{CorrectionRefusal, MAX_CORRECTIONS, Record, RecordError, Recorder, Refusal};
-use voting_core::testing::chain::pseudonym;
 use voting_core::testing::proceedings::{item, topic};
 use voting_core::testing::sealed::SealedChain;
 use voting_core::testing::{TestChain, definition};
@@ -15,6 +14,7 @@ use voting_core::{Canonical as _, Digest};
 
 use crate::archives::from_archive;
 use crate::common::code;
+use crate::common::elections::{certify, copy_of, drafted};
 use crate::common::pinned::pin;
 use crate::meetings::{cancel, state};
 use crate::proceedings::plain_session;
@@ -52,24 +52,19 @@ pub(crate) fn charter(nominations: Option<Digest>) -> Charter {
 }
 
 pub(crate) fn draft(charter: Charter) -> SealedChain {
-    let mut election = SealedChain { chain: TestChain::new(1), id: charter.definition.id, dealers: Vec::new() };
-    election.act(charter.into_act()).and_then(|()| election.act(Act::SetRoll { size: 3 })).unwrap();
-    election
+    drafted(TestChain::new(1), charter, 3)
 }
 
 fn opened(charter: Charter) -> SealedChain {
     let mut election = draft(charter);
     [Phase::Ready, Phase::Scheduled, Phase::Open].into_iter().for_each(|phase| election.advance(phase).unwrap());
-    let voters = election.chain.certification(election.id, (0..3).map(|voter| (pseudonym(voter), 1, voter)));
-    election.chain.append(&[voters]).unwrap();
+    certify(&mut election, 0..3).unwrap();
     election
 }
 
 /// What the ledger would say to an act. The election stays as it is.
 fn verdict(election: &SealedChain, act: Act) -> Result<(), Refusal> {
-    let mut chain = election.chain.clone();
-    let entry = chain.act(election.id, act);
-    chain.append(&[entry]).map(|_| ())
+    copy_of(election).act(act)
 }
 
 /// As many corrections of the title, for one block.

@@ -5,9 +5,9 @@ use voting_core::ids::Digest;
 use voting_core::ranking::Ranking;
 use voting_core::testing::Numbers;
 
-const LOT: Lot = Lot { seed: Digest::ZERO, contest: 0 };
+pub(crate) const LOT: Lot = Lot { seed: Digest::ZERO, contest: 0 };
 
-fn count(method: &dyn RankedMethod, options: u16, seats: u16, ballots: &[(Vec<u16>, u64)]) -> Outcome {
+pub(crate) fn count(method: &dyn RankedMethod, options: u16, seats: u16, ballots: &[(Vec<u16>, u64)]) -> Outcome {
     let rankings: Vec<_> = ballots.iter().map(|(options, weight)| (Ranking::strict(options.iter().copied()), *weight)).collect();
     let rankings = rankings.iter().map(|(ranking, weight)| (ranking, *weight));
     let profile = Profile::new(options, &[], method.equals(), method.gaps(), rankings).unwrap();

@@ -7,11 +7,11 @@ use std::collections::BTreeSet;
 
 use stv_rs::cli::Parallel;
 use voting_core::count::{
-    InstantRunoff, Lot, MeekStv, MostVotes, Outcome, Profile, RankedMethod, Schulze, SumMethod, Sums, TieBreak, TiePurpose,
+    InstantRunoff, MeekStv, MostVotes, Outcome, RankedMethod, Schulze, SumMethod, Sums, TieBreak, TiePurpose,
 };
-use voting_core::ids::Digest;
-use voting_core::ranking::Ranking;
 use voting_core::testing::Numbers;
+
+use crate::count_gregory::{LOT, count};
 
 /// Elections compared per method.
 const ELECTIONS: u64 = 10_000;
@@ -34,15 +34,9 @@ impl Election {
     }
 
     fn count(&self, method: &dyn RankedMethod) -> Outcome {
-        let rankings: Vec<_> =
-            self.ballots.iter().map(|(options, weight)| (Ranking::strict(options.iter().copied()), *weight)).collect();
-        let rankings = rankings.iter().map(|(ranking, weight)| (ranking, *weight));
-        let profile = Profile::new(self.options, &[], method.equals(), method.gaps(), rankings).unwrap();
-        method.count(&profile, self.seats, LOT)
+        count(method, self.options, self.seats, &self.ballots)
     }
 }
-
-const LOT: Lot = Lot { seed: Digest::ZERO, contest: 0 };
 
 fn winners(outcome: &Outcome) -> BTreeSet<u16> {
     outcome.elected().collect()

@@ -10,17 +10,16 @@ use voting_core::count::{Edition, MajorityBase, Role};
 use voting_core::election::{Charter, Contest, CountMethodId, Entitlement, Phase, Precedence, Question};
 use voting_core::entry::AttendanceChange::Arrive;
 use voting_core::entry::{Act, Determination, PaperStep, Wording};
-use voting_core::state::ElectionState;
 use voting_core::tally::PaperFigures;
 use voting_core::testing::sealed::SealedChain;
 use voting_core::testing::{TestChain, meetings};
 
 use crate::archives::from_archive;
+use crate::common::elections::{cast_all, copy_of, seated, tell};
 use crate::corrections::correct;
 use crate::editions_vectors::{board, people};
 use crate::peer::agree;
 use crate::peer_bylaws::{charter, mark, marks, sealed, voter};
-use crate::peer_statutes::tell;
 use crate::random_bylaws::{draft, leave_list, open, second_edition};
 
 const NONE: &str = "None of the above";
@@ -61,8 +60,7 @@ fn voted(charter: &Charter, edition: Edition, voters: &[Entitlement], ballots: V
         election.act(second_edition()).unwrap();
     }
     open(&mut election, voters).unwrap();
-    let entries: Vec<_> = (0..).zip(ballots).map(|(voter, selections)| election.vote(voter, 1, selections)).collect();
-    election.chain.append(&entries).unwrap();
+    cast_all(&mut election, ballots);
     election
 }
 
@@ -83,11 +81,7 @@ pub(crate) fn recounted(is_sealed: bool) -> SealedChain {
 }
 
 fn refusal(election: &SealedChain, act: Act) -> Option<&'static str> {
-    election.chain.clone().append(&[election.chain.act(election.id, act)]).err().map(|refusal| refusal.code())
-}
-
-fn seated(election: &ElectionState, contest: usize) -> Vec<&str> {
-    election.findings(contest).unwrap().seated.iter().map(|seated| seated.who.name.as_str()).collect()
+    copy_of(election).act(act).err().map(|refusal| refusal.code())
 }
 
 #[test]

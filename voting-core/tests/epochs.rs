@@ -15,7 +15,7 @@ use voting_core::testing::chain::authority_key;
 use voting_core::testing::{TestChain, ballot, definition, key};
 use voting_core::verify::{Check, Options, verify};
 
-use crate::common::bundles::bundle;
+use crate::common::bundles::{bundle, failed};
 
 /// Three changes while an election is open, and a ballot in each of the four epochs: a4 joins; a1 leaves; a2 gets another
 /// key. The second change is made final by its tail.
@@ -97,28 +97,23 @@ fn receipts_and_bundles_hold_across_changes() {
 fn a_bundle_with_other_changes_does_not_hold() {
     let world = world();
     let handovers = world.chain.handovers();
-    let failed = |handovers: &[Handover]| {
-        let bytes = bundle(&world.chain, handovers, world.election);
-        verify(bytes.as_slice(), &Options::default()).failure.map(|failure| failure.check)
-    };
-    assert_eq!(failed(&handovers), None);
-    assert_eq!(failed(&handovers[..2]), Some(Check::Parents), "a change left out");
-    assert_eq!(failed(&[]), Some(Check::Parents));
-    assert_eq!(failed(&handovers[1..]), Some(Check::Genesis));
+    let failed_with = |handovers: &[Handover]| failed(&bundle(&world.chain, handovers, world.election));
+    assert_eq!(failed_with(&handovers), None);
+    assert_eq!(failed_with(&handovers[..2]), Some(Check::Parents), "a change left out");
+    assert_eq!(failed_with(&[]), Some(Check::Parents));
+    assert_eq!(failed_with(&handovers[1..]), Some(Check::Genesis));
     let mut forged = handovers.clone();
     forged[2].epoch.quorum = 4;
-    assert_eq!(failed(&forged), Some(Check::Genesis));
+    assert_eq!(failed_with(&forged), Some(Check::Genesis));
 
     // The proof needs the tail: without it, the certificate refers to an unknown block.
     let mut cut = world.chain.clone();
     let ended: Vec<_> = (0..cut.blocks.len()).filter(|at| cut.blocks[*at].block.header.successor.is_some()).collect();
     cut.blocks[ended[1]].tail.pop();
-    let bytes = bundle(&cut, &handovers, world.election);
-    assert_eq!(verify(bytes.as_slice(), &Options::default()).failure.unwrap().check, Check::Certificates);
+    assert_eq!(failed(&bundle(&cut, &handovers, world.election)), Some(Check::Certificates));
     let mut bare = world.chain.clone();
     bare.blocks[ended[0]].certificate = None;
-    let bytes = bundle(&bare, &handovers, world.election);
-    assert_eq!(verify(bytes.as_slice(), &Options::default()).failure.unwrap().check, Check::Certificates);
+    assert_eq!(failed(&bundle(&bare, &handovers, world.election)), Some(Check::Certificates));
 }
 
 #[test]
@@ -407,17 +402,9 @@ impl TailProofs {
 
     /// The honest last block with a tail of `length` headers. `change` edits each before the next builds on it.
     fn headers(&self, length: usize, change: impl Fn(&mut BlockHeader)) -> Vec<BlockHeader> {
-        let block = &self.world.chain.blocks[self.at];
-        let mut headers = vec![block.block.header.clone()];
+        let mut headers = vec![self.world.chain.blocks[self.at].block.header.clone()];
         for _ in 0..length {
-            let last = headers.last().unwrap();
-            let mut next = BlockHeader {
-                parent: Parent { view: last.view, hash: last.hash() },
-                view: last.view.next(),
-                height: last.height.next(),
-                timestamp: last.timestamp.saturating_add(std::time::Duration::from_millis(1)),
-                ..block.tail[0].clone()
-            };
+            let mut next = above(headers.last().unwrap());
             change(&mut next);
             headers.push(next);
         }

@@ -7,12 +7,11 @@ use std::sync::LazyLock;
 
 use data_encoding::HEXLOWER;
 use serde_json::Value;
-use voting_core::ballot::{Ballot, Selection};
+use voting_core::Canonical;
+use voting_core::ballot::Selection;
 use voting_core::count::Amount;
-use voting_core::election::{Charter, ElectionDefinition, Terms};
-use voting_core::entry::{
-    Act, Challenge, Entry, Hands, KeyReplacement, Manner, PaperStep, Proceeding, Ruling, TrusteeAct, TrusteeStep,
-};
+use voting_core::election::{Charter, Phase, Terms};
+use voting_core::entry::{Act, Challenge, Entry, Hands, Manner, PaperStep, Proceeding, Ruling, TrusteeAct, TrusteeStep};
 use voting_core::epoch::Epoch;
 use voting_core::receipt::ElectionProof;
 use voting_core::sealed::{
@@ -25,7 +24,8 @@ use voting_core::testing::sealed::{dealers, trustee_key};
 use voting_core::testing::workbooks::{Value as Cell, ods, xlsx};
 use voting_core::testing::{MemoryArchives, ballot, definition, key, proceedings, statutes};
 use voting_core::time::Timestamp;
-use voting_core::{Canonical, ChainId};
+
+use crate::common::elections::{replacement, vote};
 
 /// Seeds from the test vectors, a few per canonical type.
 fn vectors() -> Vec<Seed> {
@@ -48,10 +48,6 @@ fn vectors() -> Vec<Seed> {
     let epoch: &Epoch = fixture().chain.state.epoch();
     seeds.push(Seed::new("core_canonical", "epoch-1", canonical_input(Epoch::TAG, &epoch.to_canonical()).unwrap()));
     seeds
-}
-
-fn cast_ballot(chain: ChainId, election: &ElectionDefinition, voter: u64) -> Ballot {
-    ballot(chain, election, &key(voter), &[1]).ballot
 }
 
 fn scalar(number: u8) -> Scalar {
@@ -96,51 +92,33 @@ fn of_the_network() -> Vec<Seed> {
     let election = definition(1, &["Ada", "Bob"]);
     let cast = |voter: u64, marks: &[u16]| Entry::Cast(ballot(chain.chain(), &election, &key(voter), marks));
     let next = chain.next_epoch(&[0, 1, 2, 3]);
-    let sealed = Ballot { selections: vec![sealed_selection()], ..cast_ballot(chain.chain(), &election, 5) };
+    let sealed = vote(chain, &election, 5, 1, vec![sealed_selection()]);
     let opening = BallotOpening { contests: vec![vec![OpenedOption { value: 1, randomness: scalar(5) }]] };
     let challenge = Challenge { ballot: sealed.clone(), opening };
     let step = TrusteeStep::Ceremony(Box::new(dealers(1, 1, 1).1[0].commit()));
     let trustee = TrusteeAct { chain: chain.chain(), election: election.id, step, trustee: trustee_key(1).public() };
-    let replacement = KeyReplacement {
-        chain: chain.chain(),
-        election: election.id,
-        from: key(5).public(),
-        to: key(90).public(),
-        registrar: chain.registrar.public(),
-    };
+    let act = |act| chain.act(election.id, act);
     let entries = [
         ("cast", cast(5, &[1])),
         ("blank", cast(4, &[])),
         ("twice", cast(0, &[1])),
         ("stranger", cast(70, &[1])),
         ("overvote", cast(5, &[0, 1])),
-        ("define", chain.act(definition(3, &["A"]).id, voting_core::entry::Act::Define(definition(3, &["A", "B"])))),
-        ("close", chain.act(election.id, voting_core::entry::Act::Advance { to: voting_core::election::Phase::Closed })),
-        ("cancel", chain.act(election.id, voting_core::entry::Act::Cancel { reason: "Nobody stood".to_owned() })),
-        ("roll", chain.act(election.id, voting_core::entry::Act::SetRoll { size: u64::MAX })),
+        ("define", chain.act(definition(3, &["A"]).id, Act::Define(definition(3, &["A", "B"])))),
+        ("close", act(Act::Advance { to: Phase::Closed })),
+        ("cancel", act(Act::Cancel { reason: "Nobody stood".to_owned() })),
+        ("roll", act(Act::SetRoll { size: u64::MAX })),
         ("change", chain.change(next)),
         ("sealed", Entry::Cast(sealed.sign(&key(5)))),
         ("challenge", Entry::challenge(challenge, &key(5))),
         ("trustee", Entry::trustee(trustee, &trustee_key(1))),
-        ("close-ceremony", chain.act(election.id, voting_core::entry::Act::CloseCeremonyPhase)),
-        ("freeze", chain.act(election.id, voting_core::entry::Act::FreezeRoll)),
-        (
-            "extend",
-            chain.act(election.id, voting_core::entry::Act::ExtendRoll { voters: 2, weight: 3, reason: "Forgotten".to_owned() }),
-        ),
-        (
-            "withdraw",
-            chain.act(election.id, voting_core::entry::Act::Withdraw { contest: 0, option: 1, reason: "Bob has died".to_owned() }),
-        ),
-        ("prolong", chain.act(election.id, voting_core::entry::Act::Prolong { until: Timestamp::MAX })),
-        (
-            "restore",
-            chain.act(
-                election.id,
-                voting_core::entry::Act::Restore { copied_at: Timestamp::default(), waited: true, until: Some(Timestamp::MAX) },
-            ),
-        ),
-        ("replace", Entry::replace(replacement, &chain.registrar)),
+        ("close-ceremony", act(Act::CloseCeremonyPhase)),
+        ("freeze", act(Act::FreezeRoll)),
+        ("extend", act(Act::ExtendRoll { voters: 2, weight: 3, reason: "Forgotten".to_owned() })),
+        ("withdraw", act(Act::Withdraw { contest: 0, option: 1, reason: "Bob has died".to_owned() })),
+        ("prolong", act(Act::Prolong { until: Timestamp::MAX })),
+        ("restore", act(Act::Restore { copied_at: Timestamp::default(), waited: true, until: Some(Timestamp::MAX) })),
+        ("replace", replacement(chain, election.id, key(5).public(), 90)),
         ("certify", chain.certification(election.id, std::iter::once((voting_core::testing::chain::pseudonym(9), u64::MAX, 9)))),
     ];
     let (open, closed) = (&fixture.sealed, &fixture.closed);
@@ -150,7 +128,7 @@ fn of_the_network() -> Vec<Seed> {
         ("sealed-blank", open.cast(4, 1, &[Selection::Blank])),
         ("sealed-test", open.challenge(6, 1, &marks(1))),
         ("sealed-open-ballot", Entry::Cast(ballot(open.chain.chain(), open.election().definition(), &key(5), &[1]))),
-        ("sealed-close", open.chain.act(open.id, voting_core::entry::Act::Advance { to: voting_core::election::Phase::Closed })),
+        ("sealed-close", open.chain.act(open.id, Act::Advance { to: Phase::Closed })),
         ("sealed-part", closed.trustee(2, TrusteeStep::Decrypt(closed.part(2)))),
         ("sealed-part-twice", closed.trustee(1, TrusteeStep::Decrypt(closed.part(1)))),
     ];

@@ -3,12 +3,10 @@
 use voting_core::ballot::Selection;
 use voting_core::codec::Canonical as _;
 use voting_core::election::{Charter, ContestOption, ContestTexts, Languages, Phase, Terms, Translation};
-use voting_core::entry::Act;
-use voting_core::testing::chain::pseudonym;
-use voting_core::testing::sealed::SealedChain;
 use voting_core::testing::{TestChain, definition};
 use voting_core::verify::{Options, verify};
 
+use crate::common::elections::{certify, drafted};
 use crate::common::pinned::pin;
 
 fn translation(language: &str, title: &str, options: [&str; 2]) -> Translation {
@@ -66,12 +64,9 @@ fn a_translation_must_fit() {
 
 #[test]
 fn the_bundle_of_a_translated_election_verifies() {
-    let charter = translated();
-    let mut election = SealedChain { chain: TestChain::new(4), id: charter.definition.id, dealers: Vec::new() };
-    election.act(charter.into_act()).and_then(|()| election.act(Act::SetRoll { size: 3 })).unwrap();
+    let mut election = drafted(TestChain::new(4), translated(), 3);
     [Phase::Ready, Phase::Scheduled, Phase::Open].into_iter().for_each(|phase| election.advance(phase).unwrap());
-    let voters = election.chain.certification(election.id, (0..3).map(|voter| (pseudonym(voter), 1, voter)));
-    election.chain.append(&[voters]).unwrap();
+    certify(&mut election, 0..3).unwrap();
     for voter in 0..3 {
         let ballot = election.vote(voter, 1, vec![Selection::Marks(vec![u16::from(voter == 0)])]);
         election.chain.append(&[ballot]).unwrap();

@@ -20,12 +20,11 @@ use voting_core::state::{BlockDraft, LedgerState, Position};
 use voting_core::tally::BallotTotals;
 use voting_core::testing::chain::pseudonym;
 use voting_core::testing::sealed::{dealers, trustee_key};
-use voting_core::testing::{TestChain, definition, key};
-use voting_core::time::Timestamp;
+use voting_core::testing::{definition, key};
 
 use crate::common::model::{Model, Verdict};
 use crate::common::recount::recount;
-use crate::common::{Ledger, block_hash, certified, everything, marks};
+use crate::common::{Ledger, PHASES, at, block_hash, certified, everything, marks};
 
 /// The ledger is the first of two partitions, so that some voters belong to the other one.
 const PARTITIONS: u16 = 2;
@@ -212,10 +211,6 @@ fn version(election: u8, version: u8) -> ElectionDefinition {
     }
 }
 
-fn at(millis: u64) -> Timestamp {
-    TestChain::FOUNDED.saturating_add(Duration::from_millis(millis))
-}
-
 /// A ledger, its model, and statistics about the entries.
 struct History {
     /// Builds and signs entries, and stores the finished blocks.
@@ -329,16 +324,6 @@ impl History {
     }
 
     fn act(&self, election: u8, deed: &ActKind) -> Act {
-        const PHASES: [Phase; 8] = [
-            Phase::Draft,
-            Phase::Ready,
-            Phase::Scheduled,
-            Phase::Open,
-            Phase::Closed,
-            Phase::Tallied,
-            Phase::Published,
-            Phase::Cancelled,
-        ];
         let sheet = self.model.sheet(ElectionId([election; 16]));
         match deed {
             ActKind::Define { version: number, misplaced } => {
@@ -524,8 +509,7 @@ fn arrivals() -> impl Strategy<Value = (Vec<Arrival>, Vec<Arrival>)> {
 /// Applies the ballots in blocks of the given size.
 fn in_blocks(ballots: &[Arrival], size: usize) -> Ledger {
     let election = version(1, 1);
-    let mut ledger = Ledger::new();
-    ledger.bring(&election, Phase::Open, 8, 8).expect("an election by the rules");
+    let mut ledger = Ledger::in_phase(&election, Phase::Open, 8, 8);
     let cast = |(voter, sequence, choice): &Arrival| ledger.cast(&election, *voter as u64, *sequence, &[marks(CHOICES[*choice])]);
     let ballots: Vec<_> = ballots.iter().map(cast).collect();
     for block in ballots.chunks(size) {

@@ -1,7 +1,5 @@
 //! The life cycle of an election: the entries that each phase allows, their timing and their signers.
 
-use std::time::Duration;
-
 use proptest::prelude::*;
 use voting_core::ballot::{Ballot, Selection};
 use voting_core::codec::Canonical;
@@ -11,13 +9,9 @@ use voting_core::ids::{Digest, ElectionId, Height, PartitionId, Pseudonym};
 use voting_core::state::{EntryEffect, LedgerState, MAX_KEY_REPLACEMENTS, Position, Refusal};
 use voting_core::tally::ElectionTally;
 use voting_core::testing::chain::pseudonym;
-use voting_core::testing::{TestChain, definition, key};
-use voting_core::time::Timestamp;
+use voting_core::testing::{definition, key};
 
-use crate::common::{Ledger, certified, everything, marks};
-
-const PHASES: [Phase; 8] =
-    [Phase::Draft, Phase::Ready, Phase::Scheduled, Phase::Open, Phase::Closed, Phase::Tallied, Phase::Published, Phase::Cancelled];
+use crate::common::{Ledger, PHASES, at, certified, election, everything, id, marks};
 
 /// The outcome of each act in each phase. `>phase`: enters that phase. `=`: accepted without a phase change. `-`: refused because
 /// of the phase. Other refusals appear as their codes. Two of four voters are certified.
@@ -42,14 +36,6 @@ const LIFE: &str = "
     cast          | -           -           -          =          -            -          -          -
 ";
 
-fn election() -> ElectionDefinition {
-    definition(1, &["Ada", "Bob", "Cyd"])
-}
-
-fn id() -> ElectionId {
-    election().id
-}
-
 fn last_counts() -> ElectionDefinition {
     ElectionDefinition { revote: RevoteRule::LastCounts, ..election() }
 }
@@ -58,15 +44,8 @@ fn to(phase: Phase) -> Act {
     Act::Advance { to: phase }
 }
 
-/// The time `millis` milliseconds after the genesis.
-fn at(millis: u64) -> Timestamp {
-    TestChain::FOUNDED.saturating_add(Duration::from_millis(millis))
-}
-
 fn opened(definition: &ElectionDefinition, voters: u64) -> Ledger {
-    let mut ledger = Ledger::new();
-    ledger.bring(definition, Phase::Open, voters, voters).expect("an election by the rules");
-    ledger
+    Ledger::in_phase(definition, Phase::Open, voters, voters)
 }
 
 /// The running tally, which an open election always has.
@@ -110,8 +89,7 @@ fn each_act_is_possible_in_its_phases_only() {
         let cells: Vec<_> = cells.split_whitespace().collect();
         assert_eq!(cells.len(), PHASES.len(), "{row}");
         for (phase, expected) in PHASES.into_iter().zip(cells) {
-            let mut ledger = Ledger::new();
-            ledger.bring(&election(), phase, 4, 2).expect("every phase can be reached");
+            let mut ledger = Ledger::in_phase(&election(), phase, 4, 2);
             let acts = ledger.election(id()).acts().len();
             let actual = match ledger.apply(entry_of_row(&ledger, row.trim())) {
                 Ok(_) if ledger.election(id()).phase() == phase && expected == "=" => "=".to_owned(),
@@ -169,8 +147,7 @@ fn every_act_is_on_record_with_who_where_and_when() {
 
 #[test]
 fn acts_never_overwrite_each_other_unseen() {
-    let mut ledger = Ledger::new();
-    ledger.bring(&election(), Phase::Draft, 4, 0).expect("a draft");
+    let mut ledger = Ledger::in_phase(&election(), Phase::Draft, 4, 0);
     let mine = ledger.act_by(&ledger.officers[0], id(), 3, Act::SetRoll { size: 5 });
     let theirs = ledger.act_by(&ledger.officers[1], id(), 3, Act::SetRoll { size: 6 });
     ledger.apply(mine.clone()).expect("came first");
@@ -182,8 +159,7 @@ fn acts_never_overwrite_each_other_unseen() {
 
 #[test]
 fn a_new_definition_starts_over_as_a_draft_and_keeps_the_roll() {
-    let mut ledger = Ledger::new();
-    ledger.bring(&election(), Phase::Ready, 4, 2).expect("ready");
+    let mut ledger = Ledger::in_phase(&election(), Phase::Ready, 4, 2);
     let before = ledger.election(id()).context();
     let changed = definition(1, &["Ada", "Bob"]);
     ledger.apply(ledger.act(id(), Act::Define(changed.clone()))).expect("still possible");
@@ -228,8 +204,7 @@ fn the_report_is_kept_as_it_was_agreed() {
 /// An election that is scheduled about 5 s after the genesis, opens at 60 s and closes at 120 s.
 fn fixed() -> (ElectionDefinition, Ledger) {
     let election = ElectionDefinition { timing: Timing::Fixed, opens_at: at(60_000), closes_at: at(120_000), ..election() };
-    let mut ledger = Ledger::new();
-    ledger.bring(&election, Phase::Scheduled, 4, 4).expect("scheduled");
+    let ledger = Ledger::in_phase(&election, Phase::Scheduled, 4, 4);
     (election, ledger)
 }
 
@@ -272,8 +247,7 @@ fn opening_late_is_possible_and_early_closing_is_not() {
 #[test]
 fn an_officers_election_opens_and_closes_at_any_time() {
     let election = ElectionDefinition { opens_at: at(60_000), closes_at: at(120_000), ..election() };
-    let mut ledger = Ledger::new();
-    ledger.bring(&election, Phase::Scheduled, 4, 4).expect("scheduled");
+    let mut ledger = Ledger::in_phase(&election, Phase::Scheduled, 4, 4);
     let now = ledger.state.timestamp();
     assert!(now < election.opens_at);
     ledger.block(&[ledger.act(id(), to(Phase::Open))]).expect("before the time announced");
@@ -285,8 +259,7 @@ fn an_officers_election_opens_and_closes_at_any_time() {
 
 #[test]
 fn early_and_late_ballots_are_refused_and_an_early_one_may_come_again() {
-    let mut ledger = Ledger::new();
-    ledger.bring(&election(), Phase::Scheduled, 2, 2).expect("scheduled");
+    let mut ledger = Ledger::in_phase(&election(), Phase::Scheduled, 2, 2);
     let ballot = ledger.cast(&election(), 0, 1, &[marks(&[0])]);
     let early = ledger.apply(ballot.clone()).expect_err("not open");
     assert!(!early.is_permanent(), "{early}");
@@ -351,8 +324,7 @@ fn an_older_ballot_that_arrives_later_counts_for_nothing() {
 #[test]
 fn the_revote_rule_is_fixed_before_the_first_ballot() {
     for phase in [Phase::Scheduled, Phase::Open, Phase::Closed] {
-        let mut ledger = Ledger::new();
-        ledger.bring(&election(), phase, 2, 2).expect("an election by the rules");
+        let mut ledger = Ledger::in_phase(&election(), phase, 2, 2);
         let changed = ledger.apply(ledger.act(id(), Act::Define(last_counts())));
         assert_eq!(changed, Err(Refusal::Phase { phase, action: "changing the definition" }));
         assert_eq!(ledger.election(id()).definition().revote, RevoteRule::FirstCounts);
@@ -391,8 +363,7 @@ fn a_ballot_resent_ten_thousand_times_is_one_ballot() {
 #[test]
 fn a_ballot_weighs_what_was_certified_and_is_taken_back_whole() {
     let election = last_counts();
-    let mut ledger = Ledger::new();
-    ledger.bring(&election, Phase::Open, 3, 0).expect("open");
+    let mut ledger = Ledger::in_phase(&election, Phase::Open, 3, 0);
     ledger.apply(ledger.certify(id(), [(0, 1), (1, 5), (2, MAX_WEIGHT)])).expect("certified");
     for (voter, mark) in [(0, 0), (1, 1), (2, 2)] {
         ledger.apply(ledger.cast(&election, voter, 1, &[marks(&[mark])])).expect("a ballot");
@@ -408,8 +379,7 @@ fn a_ballot_weighs_what_was_certified_and_is_taken_back_whole() {
 
 #[test]
 fn late_voters_join_while_it_is_open_up_to_the_size_of_the_roll() {
-    let mut ledger = Ledger::new();
-    ledger.bring(&election(), Phase::Open, 2, 1).expect("open");
+    let mut ledger = Ledger::in_phase(&election(), Phase::Open, 2, 1);
     let ballot = ledger.cast(&election(), 1, 1, &[marks(&[0])]);
     let unknown = ledger.apply(ballot.clone()).expect_err("not certified yet");
     assert_eq!((unknown.code(), unknown.is_permanent()), ("key_not_certified", false));
@@ -419,8 +389,7 @@ fn late_voters_join_while_it_is_open_up_to_the_size_of_the_roll() {
 
 #[test]
 fn who_was_forgotten_is_added_for_everybody_to_see() {
-    let mut ledger = Ledger::new();
-    ledger.bring(&election(), Phase::Scheduled, 2, 2).expect("published");
+    let mut ledger = Ledger::in_phase(&election(), Phase::Scheduled, 2, 2);
     ledger.apply(ledger.act(id(), Act::WeighRoll { size: 2, weight: 2 })).expect("weighed");
     let forgotten = |voters, weight| Act::ExtendRoll { voters, weight, reason: "Joined in May".to_owned() };
     ledger.apply(ledger.act(id(), forgotten(1, 3))).expect("before it opens");
@@ -442,8 +411,7 @@ fn who_was_forgotten_is_added_for_everybody_to_see() {
 
 #[test]
 fn a_roll_that_is_frozen_takes_nobody_who_was_forgotten() {
-    let mut ledger = Ledger::new();
-    ledger.bring(&election(), Phase::Draft, 2, 2).expect("a draft");
+    let mut ledger = Ledger::in_phase(&election(), Phase::Draft, 2, 2);
     ledger.apply(ledger.act(id(), Act::FreezeRoll)).expect("frozen");
     ledger.advance(id(), &[Phase::Ready, Phase::Scheduled, Phase::Open]).expect("open");
     let forgotten = Act::ExtendRoll { voters: 1, weight: 1, reason: "Forgotten".to_owned() };
@@ -452,8 +420,7 @@ fn a_roll_that_is_frozen_takes_nobody_who_was_forgotten() {
 
 #[test]
 fn a_voter_goes_on_on_another_device_and_has_one_vote() {
-    let mut ledger = Ledger::new();
-    ledger.bring(&election(), Phase::Open, 3, 0).expect("open");
+    let mut ledger = Ledger::in_phase(&election(), Phase::Open, 3, 0);
     ledger.apply(ledger.certify(id(), [(1, 1), (2, 1)])).expect("certified while voting is open");
     ledger.apply(ledger.replace_key(id(), 1, 70)).expect("the laptop instead of the phone");
     let left = ledger.apply(ledger.cast(&election(), 1, 1, &[marks(&[0])]));
@@ -476,9 +443,8 @@ fn a_voter_goes_on_on_another_device_and_has_one_vote() {
 
 #[test]
 fn where_the_last_ballot_counts_one_from_another_device_takes_the_place_of_the_first() {
-    let election = ElectionDefinition { revote: RevoteRule::LastCounts, ..election() };
-    let mut ledger = Ledger::new();
-    ledger.bring(&election, Phase::Open, 3, 0).expect("open");
+    let election = last_counts();
+    let mut ledger = Ledger::in_phase(&election, Phase::Open, 3, 0);
     ledger.apply(ledger.certify(id(), [(1, 5)])).expect("certified while voting is open");
     ledger.apply(ledger.cast(&election, 1, 1, &[marks(&[0])])).expect("on the phone");
     ledger.apply(ledger.replace_key(id(), 1, 70)).expect("the laptop instead of the phone");
@@ -492,8 +458,7 @@ fn where_the_last_ballot_counts_one_from_another_device_takes_the_place_of_the_f
 
 #[test]
 fn keys_are_replaced_so_many_times_and_not_at_all_if_they_were_made_before_the_opening() {
-    let mut ledger = Ledger::new();
-    ledger.bring(&election(), Phase::Open, 3, 1).expect("open");
+    let mut ledger = Ledger::in_phase(&election(), Phase::Open, 3, 1);
     assert_eq!(ledger.apply(ledger.replace_key(id(), 0, 70)), Err(Refusal::KeyStays { key: key(0).public() }));
     ledger.apply(ledger.certify(id(), [(1, 1)])).expect("certified while voting is open");
     let mut now = 1;
@@ -506,8 +471,7 @@ fn keys_are_replaced_so_many_times_and_not_at_all_if_they_were_made_before_the_o
 
 #[test]
 fn a_certification_stands_whole_or_not_at_all() {
-    let mut ledger = Ledger::new();
-    ledger.bring(&election(), Phase::Open, 10, 1).expect("open");
+    let mut ledger = Ledger::in_phase(&election(), Phase::Open, 10, 1);
     let voters = vec![certified(1, 1, 1), certified(2, 2, 1), certified(0, 3, 1)];
     let refused = ledger.apply(ledger.certify_by(&ledger.registrar, id(), voters));
     assert_eq!(refused, Err(Refusal::AlreadyCertified { voter: pseudonym(0) }));
@@ -521,8 +485,7 @@ fn a_certification_stands_whole_or_not_at_all() {
 fn a_registrar_certifies_for_its_own_election_only() {
     let (other_registrar, other_election) = (key(77), definition(2, &["Yes", "No"]));
     let other_election = ElectionDefinition { registrar: other_registrar.public(), ..other_election };
-    let mut ledger = Ledger::new();
-    ledger.bring(&election(), Phase::Open, 2, 0).expect("open");
+    let mut ledger = Ledger::in_phase(&election(), Phase::Open, 2, 0);
     ledger.bring(&other_election, Phase::Open, 2, 0).expect("open too");
     let voters = vec![certified(0, 0, 1)];
     let crossed = [(&other_registrar, id()), (&ledger.registrar.clone(), other_election.id)];

@@ -5,11 +5,10 @@ use std::time::Duration;
 
 use proptest::prelude::*;
 use voting_core::ballot::{Selection, proxy_sequence};
-use voting_core::bundle::BundleWriter;
 use voting_core::count::{MajorityBase, RequiredMajority};
 use voting_core::election::{Charter, Headcount, Phase, Precedence, ProxyRules, Question, Quorum, RevoteRule, Terms, VoteOf};
 use voting_core::entry::AttendanceChange::{Arrive, Leave, Revoke};
-use voting_core::entry::{Act, AttendanceStep, Entry, KeyReplacement, PaperMark, PaperStep, VerifiedEntry};
+use voting_core::entry::{Act, AttendanceStep, Entry, VerifiedEntry};
 use voting_core::ids::BlockHash;
 use voting_core::mempool::{Admission, MAX_HOLD_TIME, Mempool, Tip};
 use voting_core::state::{ElectionState, MAX_VOTES, Refusal};
@@ -18,10 +17,12 @@ use voting_core::testing::meetings::{self, PROXIES, grant, opening};
 use voting_core::testing::sealed::SealedChain;
 use voting_core::testing::{TestChain, definition, key, statutes};
 use voting_core::verify::{Check, Options, one_by_one, verify, verify_meeting};
-use voting_core::{Canonical as _, ElectionId, PartitionId, PublicKey};
+use voting_core::{Canonical as _, ElectionId, PublicKey};
 
 use crate::archives::from_archive;
+use crate::common::bundles::{failed, with_votes};
 use crate::common::code;
+use crate::common::elections::{certify, copy_of, drafted, paper_mark, replacement};
 use crate::common::pinned::pin;
 
 pub(crate) const FOR: u16 = 0;
@@ -60,15 +61,7 @@ pub(crate) fn cancel() -> Act {
 }
 
 pub(crate) fn replace(chain: &mut SealedChain, from: PublicKey, to: u64) -> Result<(), Refusal> {
-    let registrar = &chain.chain.registrar;
-    let content = KeyReplacement {
-        chain: chain.chain.chain(),
-        election: chain.id,
-        from,
-        to: key(to).public(),
-        registrar: registrar.public(),
-    };
-    chain.chain.append(&[Entry::replace(content, registrar)]).map(|_| ())
+    chain.chain.append(&[replacement(&chain.chain, chain.id, from, to)]).map(|_| ())
 }
 
 #[test]
@@ -146,7 +139,7 @@ fn the_loser_of_a_race_leaves_the_mempool() {
     });
     assert_eq!(loses(&mut meeting, second, first), "vote_in_progress");
     let (by_holder, in_person) = (meeting.ballot_in(vote, (0, 1), FOR), meeting.ballot_in(vote, (4, 0), AGAINST));
-    let mut other = SealedChain { chain: meeting.chain.clone(), id: meeting.id, dealers: Vec::new() };
+    let mut other = copy_of(&meeting);
     let revocation = meeting.chain.act(meeting.id, Act::Attendance(vec![meeting.step(4, Revoke)]));
     assert_eq!(loses(&mut meeting, by_holder.clone(), in_person), "voted_in_person");
     assert_eq!(loses(&mut other, by_holder, revocation), "not_the_holder");
@@ -333,10 +326,7 @@ fn whole_meeting() -> (SealedChain, Vec<ElectionId>) {
     let mut with_paper = meeting.motion(4, false, MajorityBase::Entitled);
     with_paper.terms = with_paper.terms.with_paper(Some(Precedence::PaperWins));
     let paper = meeting.ask(with_paper, false).unwrap();
-    let mark = |member| {
-        let mark = PaperMark { pseudonym: pseudonym(member), entitlement: statutes::entitlement(member).weight };
-        Act::Paper(PaperStep::Mark { voters: vec![mark] })
-    };
+    let mark = |member| paper_mark(member, statutes::entitlement(member).weight);
     [(0, 1), (2, 0), (4, 0)].into_iter().for_each(|by| meeting.cast_in(paper, by, FOR).unwrap());
     assert_eq!(code(meeting.within(paper, |vote| vote.act(mark(5)))), "not_present");
     [1, 2].into_iter().for_each(|member| meeting.within(paper, |vote| vote.act(mark(member))).unwrap());
@@ -364,11 +354,7 @@ fn one_bundle_proves_the_whole_meeting() {
     assert_eq!(votes[2].entitled_in(0).voters, 4);
     pin("bundles/meeting.bundle", &bundle);
 
-    let writer = BundleWriter::in_format(3, Vec::new(), &meeting.chain.genesis, PartitionId::MAIN, &[], meeting.id).unwrap();
-    let mut without_one = writer.with_votes(&ids[..3]);
-    meeting.chain.blocks.iter().for_each(|block| without_one.block(block).unwrap());
-    let hidden = without_one.finish(&meeting.chain.state).unwrap();
-    assert_eq!(verify(hidden.as_slice(), &Options::default()).failure.unwrap().check, Check::Complete);
+    assert_eq!(failed(&with_votes(&meeting, &ids[..3])), Some(Check::Complete));
 }
 
 #[test]
@@ -378,10 +364,7 @@ fn a_bundle_with_a_vote_that_lacked_its_quorum_fails() {
     let motion = meeting.motion(2, false, MajorityBase::Cast);
     let (id, entry) = (motion.definition.id, meeting.chain.act(motion.definition.id, opening(motion, false)));
     meeting.chain.append_unchecked(&[entry]);
-    let writer = BundleWriter::in_format(3, Vec::new(), &meeting.chain.genesis, PartitionId::MAIN, &[], meeting.id).unwrap();
-    let mut writer = writer.with_votes(&[id]);
-    meeting.chain.blocks.iter().for_each(|block| writer.block(block).unwrap());
-    let failure = verify(writer.finish(&meeting.chain.state).unwrap().as_slice(), &Options::default()).failure.unwrap();
+    let failure = verify(with_votes(&meeting, &[id]).as_slice(), &Options::default()).failure.unwrap();
     assert_eq!(failure.check, Check::LifeCycle);
     assert!(failure.to_string().contains("it needs 4 members, and has 3"), "{failure}");
 }
@@ -398,15 +381,14 @@ fn an_archive_keeps_the_attendance() {
 fn proxies_work_in_an_ordinary_election() {
     let definition = voting_core::ElectionDefinition { revote: RevoteRule::FirstCounts, ..definition(1, &["Ada", "Bob"]) };
     let charter = Charter { definition, terms: Terms::default().with_proxies(Some(PROXIES)) };
-    let mut election = SealedChain { chain: TestChain::new(4), id: charter.definition.id, dealers: Vec::new() };
-    election.act(charter.into_act()).and_then(|()| election.act(Act::SetRoll { size: 4 })).unwrap();
+    let mut election = drafted(TestChain::new(4), charter, 4);
     assert_eq!(code(election.advance(Phase::Ready)), "roll_not_weighed");
     election.act(Act::WeighRoll { size: 100_001, weight: 100_001 }).unwrap();
     assert_eq!(code(election.advance(Phase::Ready)), "meeting_roll");
     election.act(Act::WeighRoll { size: 4, weight: 4 }).unwrap();
     [Phase::Ready, Phase::Scheduled].into_iter().for_each(|phase| election.advance(phase).unwrap());
-    let (id, voters) = (election.id, election.chain.certification(election.id, (0..4).map(|voter| (pseudonym(voter), 1, voter))));
-    election.chain.append(&[voters]).unwrap();
+    let id = election.id;
+    certify(&mut election, 0..4).unwrap();
     election.attend([1, 2], grant(0)).and_then(|()| election.advance(Phase::Open)).unwrap();
     assert_eq!(code(election.attend([0], Arrive)), "no_meeting");
     [(0, 0), (0, 1), (0, 2)].into_iter().for_each(|by| election.cast_in(id, by, 0).unwrap());

@@ -1,6 +1,6 @@
 //! Elections with secret rankings on a ledger, with honest, stalling and lying trustees.
 
-use voting_core::ballot::{Ballot, Selection};
+use voting_core::ballot::Selection;
 use voting_core::election::{ElectionDefinition, Phase, Secrecy, Terms};
 use voting_core::entry::{Act, Entry, TrusteeStep};
 use voting_core::sealed::Point;
@@ -14,6 +14,7 @@ use voting_core::verify::Check;
 
 use crate::archives::from_archive;
 use crate::common::code;
+use crate::common::elections::{copy_of, vote};
 use crate::mix_rows::points_with;
 
 fn choice(voter: u64) -> Vec<Selection> {
@@ -35,7 +36,7 @@ fn closed(voters: u64, candidates: u16) -> SealedChain {
 /// 138 rows of width 4 need two parts and two batches.
 fn closed_with_two_parts() -> SealedChain {
     static CLOSED: std::sync::LazyLock<SealedChain> = std::sync::LazyLock::new(|| closed(138, 100));
-    SealedChain { chain: CLOSED.chain.clone(), id: CLOSED.id, dealers: Vec::new() }
+    copy_of(&CLOSED)
 }
 
 fn wait(sealed: &mut SealedChain, seconds: u8) {
@@ -54,13 +55,13 @@ fn shares(step: &mut TrusteeStep) -> &mut MixShares {
     shares
 }
 
-/// A mix of one part in which the trustee has replaced row 0 by row `copy`, and has adjusted every hash.
-fn lie(sealed: &SealedChain, trustee: u16, copy: usize) -> [TrusteeStep; 2] {
+/// A trustee's mix of a short list with other outputs, and with every hash adjusted to them.
+pub(crate) fn forged_mix(sealed: &SealedChain, trustee: u16, change: impl FnOnce(&mut MixPart)) -> [TrusteeStep; 2] {
     let [TrusteeStep::Mix(MixStep::Begin(mut begin)), mut last] = <[_; 2]>::try_from(sealed.steps(trustee)).unwrap() else {
-        panic!()
+        panic!("a short list is mixed in one part")
     };
     let forged = part(&mut last);
-    forged.outputs[0] = forged.outputs[copy];
+    change(forged);
     begin.links = forged.links();
     let election = *sealed.sealed().seal().unwrap().verifier().election();
     forged.attempt = MixStatement::new(election, 1, trustee, sealed.sealed().mixes()[0].list()).challenges(&begin).attempt;
@@ -82,10 +83,9 @@ fn mixed_rankings_give_the_tally_of_open_ones_and_the_bundle_verifies() {
     let definition = ElectionDefinition { secrecy: Secrecy::Open, ..ElectionDefinition::clone(sealed.election().definition()) };
     let mut chain = TestChain::new(4);
     chain.open_election(&definition, 138).unwrap();
-    let context = definition.context(chain.chain());
-    let ballot =
-        |voter| Ballot { election: sealed.id, context, voter: key(voter).public(), sequence: 1, selections: choice(voter) };
-    chain.append(&(0..138).map(|voter| Entry::Cast(ballot(voter).sign(&key(voter)))).collect::<Vec<_>>()).unwrap();
+    let ballots: Vec<_> =
+        (0..138).map(|voter| Entry::Cast(vote(&chain, &definition, voter, 1, choice(voter)).sign(&key(voter)))).collect();
+    chain.append(&ballots).unwrap();
     let (secret, open) = (sealed.election().tally().unwrap(), chain.state.election(sealed.id).unwrap().tally().unwrap());
     assert_eq!((&secret.0[0].options, &secret.0[1]), (&open.0[0].options, &open.0[1]));
 
@@ -103,7 +103,7 @@ fn only_the_last_ballot_is_mixed_and_an_invalid_one_counts_for_nobody() {
         [sealed.cast(0, 1, &answers(0, &[0])), sealed.cast(1, 1, &answers(0, &[2, 1])), sealed.cast_points(2, 1, &[twice_first])];
     sealed.chain.append(&ballots).unwrap();
     sealed.chain.append(&[sealed.cast(0, 2, &answers(1, &[2, 1]))]).unwrap();
-    sealed.chain.append(&[sealed.chain.act(sealed.id, Act::Withdraw { contest: 1, option: 2, reason: "Moved".into() })]).unwrap();
+    sealed.act(Act::Withdraw { contest: 1, option: 2, reason: "Moved".into() }).unwrap();
     sealed.advance(Phase::Closed).unwrap();
     sealed.work(&[1, 1]).unwrap();
     sealed.chain.certify_and_publish(sealed.id).unwrap();
@@ -199,10 +199,10 @@ fn an_interrupted_trustee_sends_only_the_rest() {
 fn a_trustee_who_lies_is_refused_has_three_attempts_and_fails_a_bundle() {
     let mut sealed = closed(5, 4);
     for copy in 1..=3 {
-        let [begin, forged] = lie(&sealed, 1, copy);
+        let [begin, forged] = forged_mix(&sealed, 1, |part| part.outputs[0] = part.outputs[copy]);
         sealed.send(1, begin).unwrap();
         assert_eq!(code(sealed.send(1, forged.clone())), "mix_proof");
-        let mut dishonest = SealedChain { chain: sealed.chain.clone(), id: sealed.id, dealers: Vec::new() };
+        let mut dishonest = copy_of(&sealed);
         dishonest.chain.append_unchecked(&[sealed.trustee(1, forged)]);
         assert_eq!(voting_core::verify(dishonest.bundle()).unwrap_err().check, Check::Decryptions);
     }
@@ -259,14 +259,13 @@ fn weights_and_large_rolls_are_refused_before_publication() {
     let ready = |roll| SealedChain::ready_under(TestChain::new(4), charter(1, 3, (1, 1), Terms::default()), roll);
     assert_eq!(code(ready(100_001)), "mix_roll");
     let mut sealed = ready(100_000).unwrap();
-    let act = |sealed: &mut SealedChain, act| sealed.chain.append(&[sealed.chain.act(sealed.id, act)]).map(drop);
-    assert_eq!(code(act(&mut sealed, Act::WeighRoll { size: 5, weight: 6 })), "mix_weight");
+    assert_eq!(code(sealed.act(Act::WeighRoll { size: 5, weight: 6 })), "mix_weight");
     let heavy = sealed.chain.certification(sealed.id, std::iter::once((pseudonym(0), 2, 0)));
     assert_eq!(code(sealed.chain.append(&[heavy])), "mix_weight");
     let mut sealed = sealed.opened(1).unwrap();
     let extend = |voters, weight| Act::ExtendRoll { voters, weight, reason: "Forgotten".into() };
-    assert_eq!(code(act(&mut sealed, extend(1, 1))), "mix_roll");
-    assert_eq!(code(act(&mut open(charter(1, 3, (1, 1), Terms::default()), 1), extend(1, 2))), "mix_weight");
+    assert_eq!(code(sealed.act(extend(1, 1))), "mix_roll");
+    assert_eq!(code(open(charter(1, 3, (1, 1), Terms::default()), 1).act(extend(1, 2))), "mix_weight");
 }
 
 #[test]

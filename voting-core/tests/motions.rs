@@ -25,12 +25,18 @@ fn demanding(majority: Majority, quorum_percent: u8) -> Thresholds {
     Thresholds { majority, quorum_percent }.with_ties(Ties::Fail)
 }
 
+fn drafted(definition: &ElectionDefinition, roll: Act) -> Ledger {
+    let mut ledger = Ledger::new();
+    for act in [Act::Define(definition.clone()), roll] {
+        ledger.apply(ledger.act(definition.id, act)).expect("a draft");
+    }
+    ledger
+}
+
 /// Opens an election with this roll and these voter weights.
 fn opened(definition: &ElectionDefinition, roll: Act, weights: &[u64]) -> Ledger {
-    let (mut ledger, id) = (Ledger::new(), definition.id);
-    for act in [Act::Define(definition.clone()), roll] {
-        ledger.apply(ledger.act(id, act)).expect("a draft");
-    }
+    let mut ledger = drafted(definition, roll);
+    let id = definition.id;
     ledger.apply(ledger.certify(id, (0..).zip(weights.iter().copied()))).expect("as many as the roll has");
     ledger.advance(id, &[Phase::Ready, Phase::Scheduled, Phase::Open]).expect("an election by the rules");
     ledger
@@ -85,10 +91,7 @@ fn a_quorum_is_of_heads_or_of_the_weight() {
     let (report, _) = result(&of_weight, weighed(4, 99), &[(30, YES), (20, BLANK)]);
     assert_eq!(report.verdict, Some(Verdict { needed: Some(0), quorum: 50, ballots: 50 }), "what is compared stands side by side");
     // The weight must be known before anybody votes.
-    let mut ledger = Ledger::new();
-    for act in [Act::Define(of_weight.clone()), Act::SetRoll { size: 4 }] {
-        ledger.apply(ledger.act(of_weight.id, act)).expect("a draft");
-    }
+    let mut ledger = drafted(&of_weight, Act::SetRoll { size: 4 });
     assert_eq!(ledger.advance(of_weight.id, &[Phase::Ready]), Err(Refusal::RollNotWeighed));
 }
 
@@ -189,10 +192,7 @@ fn the_weight_stated_holds_for_all_who_are_certified() {
     let id = motion.id;
     assert_eq!(ledger.apply(ledger.certify(id, [(2, 3)])), Err(Refusal::RollOutweighed { weight: 10, least: 11 }));
     ledger.apply(ledger.certify(id, [(2, 2)])).expect("and one is left for the last");
-    let mut ledger = Ledger::new();
-    for act in [Act::Define(motion.clone()), weighed(4, 10)] {
-        ledger.apply(ledger.act(id, act)).expect("a draft");
-    }
+    let mut ledger = drafted(&motion, weighed(4, 10));
     ledger.apply(ledger.certify(id, [(0, 4), (1, 3)])).expect("two of four");
     assert_eq!(ledger.apply(ledger.act(id, weighed(4, 8))), Err(Refusal::RollBelowWeight { weight: 8, least: 9 }));
     ledger.apply(ledger.act(id, Act::FreezeRoll)).expect("some are certified");
@@ -226,10 +226,7 @@ fn a_majority_that_ballots_cannot_reach_is_refused_before_anybody_votes() {
         assert!(matches!(definition.check(), Err(DefinitionError::Unreachable { .. })), "{method}, {seats}, {max}, {majority:?}");
         // An existing election still replays, but cannot continue with a weighed roll.
         for (roll, refused) in [(Act::SetRoll { size: 3 }, false), (weighed(3, 3), true)] {
-            let mut ledger = Ledger::new();
-            for act in [Act::Define(definition.clone()), roll] {
-                ledger.apply(ledger.act(definition.id, act)).expect("a draft");
-            }
+            let mut ledger = drafted(&definition, roll);
             let ready = ledger.advance(definition.id, &[Phase::Ready]);
             assert_eq!(matches!(ready, Err(Refusal::Definition(DefinitionError::Unreachable { .. }))), refused, "{ready:?}");
         }

@@ -7,7 +7,7 @@ use voting_core::count::bylaws::Bylaws;
 use voting_core::election::{
     Charter, Contest, CountMethodId, ElectionDefinition, Entitlement, Phase, Precedence, Question, Secrecy, Terms,
 };
-use voting_core::entry::{Act, Determination, PaperMark, PaperStep, StruckVoter};
+use voting_core::entry::{Act, Determination, PaperStep, StruckVoter};
 use voting_core::ranking::Ranking;
 use voting_core::sealed::ceremony::Dealer;
 use voting_core::tally::Decision;
@@ -17,6 +17,7 @@ use voting_core::testing::{Draws, TestChain, definition, key};
 
 use crate::archives::from_archive;
 use crate::common::code;
+use crate::common::elections::{cast_all, do_duties, paper_mark, seated};
 use crate::peer_bylaws::marks;
 use crate::random_bylaws;
 
@@ -47,20 +48,9 @@ fn open(charter: Charter, voters: &[Entitlement]) -> SealedChain {
     election
 }
 
-fn work(election: &mut SealedChain) {
-    while !election.election().duties().is_empty() {
-        election.work(&[1]).unwrap();
-    }
-}
-
-fn cast(election: &mut SealedChain, ballots: impl IntoIterator<Item = Vec<Selection>>) {
-    let entries: Vec<_> = (0..).zip(ballots).map(|(voter, selections)| election.vote(voter, 1, selections)).collect();
-    election.chain.append(&entries).unwrap();
-}
-
 /// Publishes a closed election, and checks that its bundle verifies and its archive keeps what it found.
 fn publish(election: &mut SealedChain) {
-    work(election);
+    do_duties(election);
     election.chain.certify_and_publish(election.id).unwrap();
     voting_core::verify(election.bundle()).unwrap();
     let (now, stored) = (election.election(), from_archive(election));
@@ -69,14 +59,10 @@ fn publish(election: &mut SealedChain) {
 
 fn hold(charter: Charter, voters: &[Entitlement], ballots: impl IntoIterator<Item = Vec<Selection>>) -> SealedChain {
     let mut election = open(charter, voters);
-    cast(&mut election, ballots);
+    cast_all(&mut election, ballots);
     election.advance(Phase::Closed).unwrap();
     publish(&mut election);
     election
-}
-
-fn seated(election: &SealedChain, contest: usize) -> Vec<&str> {
-    election.election().findings(contest).unwrap().seated.iter().map(|seated| seated.who.name.as_str()).collect()
 }
 
 fn strike(voters: &[u64]) -> Act {
@@ -108,7 +94,7 @@ fn secret_ballots_under_bounds_give_what_open_ones_do() {
     ];
     for is_secret in [false, true] {
         let election = hold(charter(is_secret, bounded_contests()), &[voter(1, 0); 3], ballots.clone());
-        assert_eq!([0, 1, 2].map(|contest| seated(&election, contest)), [["Ada", "Bob"], ["Dan", "Cyd"], ["Bob", "Cyd"]]);
+        assert_eq!([0, 1, 2].map(|contest| seated(election.election(), contest)), [["Ada", "Bob"], ["Dan", "Cyd"], ["Bob", "Cyd"]]);
         assert_eq!(election.election().findings(0).unwrap().against, [0, 1, 1, 1]);
     }
 }
@@ -151,8 +137,8 @@ fn a_motion_that_most_support_is_lost_in_one_house() {
             .iter()
             .map(|result| (result.checks[0].figure, result.checks[0].holds))
             .collect();
-        assert_eq!((figures, seated(&lost, 0)), (vec![(4, true), (1, false)], vec![]));
-        assert_eq!(seated(&held([0, 0, 0, 1, 0, 0, 1]), 0), ["For"]);
+        assert_eq!((figures, seated(lost.election(), 0)), (vec![(4, true), (1, false)], vec![]));
+        assert_eq!(seated(held([0, 0, 0, 1, 0, 0, 1]).election(), 0), ["For"]);
     }
 }
 
@@ -177,7 +163,7 @@ fn heads_and_shares_must_both_agree() {
             &[10, 2, 2].map(|weight| voter(weight, 0)),
             votes.map(|vote| vec![marks(&[vote])]),
         );
-        seated(&election, 0) == ["For"]
+        seated(election.election(), 0) == ["For"]
     };
     assert_eq!([[0, 1, 1], [1, 0, 0], [0, 0, 1]].map(is_carried), [false, false, true]);
 }
@@ -197,7 +183,7 @@ fn a_struck_voter_leaves_the_ballots_and_the_base_before_anything_is_decrypted()
     let ballot = |option| vec![Selection::Ranking(Ranking::strict([option])), marks(&[option])];
     for is_secret in [false, true] {
         let mut election = open(with_striking(charter(is_secret, contests.clone())), &[voter(1, 0); 6]);
-        cast(&mut election, [1, 1, 1, 0, 0].map(ballot));
+        cast_all(&mut election, [1, 1, 1, 0, 0].map(ballot));
         election.act(strike(&[0])).unwrap();
         let again = election.vote(0, 2, ballot(1));
         assert_eq!([code(election.chain.append(&[again])), code(election.act(strike(&[0])))], ["voter_struck"; 2]);
@@ -212,7 +198,7 @@ fn a_struck_voter_leaves_the_ballots_and_the_base_before_anything_is_decrypted()
         publish(&mut election);
         let report = election.election().report().unwrap();
         assert_eq!(
-            (seated(&election, 0), report.contests[0].decision()),
+            (seated(election.election(), 0), report.contests[0].decision()),
             (vec!["Ada"], Decision::Elected),
             "3 of the 4 who remain have voted"
         );
@@ -227,7 +213,7 @@ fn a_trustee_cannot_decrypt_before_the_final_roll_or_after_too_many_strikes() {
 
     let mut election = open(with_striking(plain()), &[voter(1, 0); 3]);
     election.dealers = vec![Dealer::of_key(election.sealed().ceremony().setup(), trustee_key(1)).unwrap()];
-    cast(&mut election, [0, 1, 2].map(|option| vec![marks(&[option])]));
+    cast_all(&mut election, [0, 1, 2].map(|option| vec![marks(&[option])]));
     election.advance(Phase::Closed).unwrap();
     assert_eq!(code(election.decrypt(1)), "roll_not_final");
     election.act(strike(&[0])).and_then(|()| election.act(Determination::FinalRoll.into_act())).unwrap();
@@ -238,10 +224,13 @@ fn a_trustee_cannot_decrypt_before_the_final_roll_or_after_too_many_strikes() {
 fn paper_is_settled_only_after_the_final_roll_and_never_has_a_struck_voter() {
     let mut charter = with_striking(charter(false, vec![(Contest::new("Chair", CountMethodId::Plurality, PEOPLE), json!({}))]));
     charter.terms = charter.terms.with_paper(Some(Precedence::PaperWins));
-    let mark = |voter| Act::Paper(PaperStep::Mark { voters: vec![PaperMark { pseudonym: pseudonym(voter), entitlement: 1 }] });
     let mut election = open(charter, &[voter(1, 0); 3]);
-    election.act(mark(0)).and_then(|()| election.act(strike(&[1]))).and_then(|()| election.advance(Phase::Closed)).unwrap();
-    let refused = [strike(&[0]), mark(1), Act::Paper(PaperStep::Settle)].map(|act| code(election.act(act)));
+    election
+        .act(paper_mark(0, 1))
+        .and_then(|()| election.act(strike(&[1])))
+        .and_then(|()| election.advance(Phase::Closed))
+        .unwrap();
+    let refused = [strike(&[0]), paper_mark(1, 1), Act::Paper(PaperStep::Settle)].map(|act| code(election.act(act)));
     assert_eq!(refused, ["invalid_strike", "voter_struck", "roll_not_final"]);
 }
 
@@ -250,10 +239,10 @@ fn the_count_waits_for_a_person_and_the_decision_reaches_the_next_office() {
     let office = |title| Contest::new(title, CountMethodId::Plurality, PEOPLE);
     let contests = vec![(office("Chair"), json!({"ties": ["person"]})), (office("Treasurer"), json!({"one_office": true}))];
     let mut election = open(charter(true, contests), &[voter(1, 0); 4]);
-    cast(&mut election, [[0, 1], [0, 1], [1, 1], [1, 2]].map(|votes| votes.map(|vote| marks(&[vote])).into()));
+    cast_all(&mut election, [[0, 1], [0, 1], [1, 1], [1, 2]].map(|votes| votes.map(|vote| marks(&[vote])).into()));
     election.advance(Phase::Closed).unwrap();
     assert_eq!(election.election().open_tie(), None, "nothing is decrypted yet");
-    work(&mut election);
+    do_duties(&mut election);
 
     let (contest, tie) = election.election().open_tie().unwrap();
     let so_far = election.election().result(election.election().lot_seed().unwrap()).unwrap().digest();
@@ -264,7 +253,7 @@ fn the_count_waits_for_a_person_and_the_decision_reaches_the_next_office() {
     election.act(decide(1)).unwrap();
     assert_eq!(code(election.act(decide(0))), "no_such_tie");
     publish(&mut election);
-    assert_eq!([seated(&election, 0), seated(&election, 1)], [["Bob"], ["Cyd"]]);
+    assert_eq!([seated(election.election(), 0), seated(election.election(), 1)], [["Bob"], ["Cyd"]]);
 }
 
 #[test]
@@ -283,5 +272,5 @@ fn more_seats_than_candidates_leave_vacancies() {
         &[voter(1, 0); 3],
         [0, 0, 1].map(|option| vec![Selection::Ranking(Ranking::strict([option]))]),
     );
-    assert_eq!((seated(&election, 0), election.election().findings(0).unwrap().vacant), (vec!["Ada", "Bob"], 3));
+    assert_eq!((seated(election.election(), 0), election.election().findings(0).unwrap().vacant), (vec!["Ada", "Bob"], 3));
 }

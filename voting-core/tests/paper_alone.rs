@@ -13,6 +13,7 @@ use voting_core::testing::sealed::SealedChain;
 use voting_core::testing::statutes::{answers, charter, marks, open};
 
 use crate::archives::from_archive;
+use crate::common::elections::tell;
 use crate::peer::agree;
 use crate::peer_sealed::Trial;
 
@@ -145,7 +146,7 @@ fn under_every_method_the_paper_decides_unless_the_sealed_ballots_could_have() {
             _ => figures.votes = [ada, bob].map(|ballots| ballots * u64::from(rules.max_score.max(1))).into(),
         }
         for teller in ["Ann", "Ben"] {
-            election.act(Act::Paper(PaperStep::Count { contest, teller: teller.to_owned(), figures: figures.clone() })).unwrap();
+            election.act(tell(contest, teller, figures.clone())).unwrap();
         }
     }
     finish(&mut election, "paper-under-every-method");

@@ -14,7 +14,7 @@ use voting_core::codec::Canonical as _;
 use voting_core::count::{EarlierStages, Majority, QuorumOf, Settings, Thresholds, Ties, Unranked};
 use voting_core::crypto::{Signature, SigningKey};
 use voting_core::election::{Contest, CountMethodId, ElectionDefinition, Phase, RevoteRule};
-use voting_core::entry::{Act, Challenge, Entry, KeyReplacement, OfficerAct, TrusteeAct, TrusteeStep};
+use voting_core::entry::{Act, Challenge, Entry, OfficerAct, TrusteeAct, TrusteeStep};
 use voting_core::ids::{BlockHash, ChainId, Digest, EntryHash, Height, PartitionId};
 use voting_core::sealed::{BallotOpening, SealedSelection};
 use voting_core::tally::ElectionReport;
@@ -25,6 +25,7 @@ use voting_core::verify::{KnownBlock, Options, verify};
 
 use crate::chains;
 use crate::common::bundles::{self, Collusion, MAGIC, Parts, closed_like, export, frames};
+use crate::common::elections::{record_acts, replacement, vote};
 use crate::common::pinned::vector_path;
 use crate::vectors::world;
 use crate::vectors::world::World;
@@ -267,13 +268,9 @@ fn weighed(number: u8, contests: Vec<Contest>, weights: &[u64]) -> (TestChain, E
     let certify = chain.certification(election.id, certified);
     let roll = Act::WeighRoll { size: weights.len() as u64 + 1, weight: weights.iter().sum::<u64>() + 2 };
     let to = |to| Act::Advance { to };
-    for act in [Act::Define(election.clone()), roll, to(Phase::Ready), to(Phase::Scheduled)] {
-        let act = chain.act(election.id, act);
-        chain.append(&[act]).unwrap();
-    }
+    record_acts(&mut chain, election.id, [Act::Define(election.clone()), roll, to(Phase::Ready), to(Phase::Scheduled)]);
     chain.append(&[certify]).unwrap();
-    let open = chain.act(election.id, to(Phase::Open));
-    chain.append(&[open]).unwrap();
+    record_acts(&mut chain, election.id, [to(Phase::Open)]);
     (chain, election)
 }
 
@@ -349,11 +346,6 @@ fn equal_victories_are_locked_alike() {
 #[track_caller]
 fn collude(name: &str, expected: &str, closed: bool, entry: impl FnOnce(&TestChain, &ElectionDefinition) -> Entry) {
     agree(name, &Collusion::new(closed, entry).forged, Some(expected));
-}
-
-fn vote(chain: &TestChain, election: &ElectionDefinition, voter: u64, sequence: u32, selections: Vec<Selection>) -> Ballot {
-    let context = election.context(chain.chain());
-    Ballot { election: election.id, context, voter: key(voter).public(), sequence, selections }
 }
 
 #[test]
@@ -438,17 +430,11 @@ fn frozen_rolls_are_judged_alike() {
     let certify = |chain: &TestChain, voters: std::ops::Range<u64>| {
         chain.certification(election.id, voters.map(|voter| (pseudonym(voter), 1, voter)))
     };
-    for act in [Act::Define(election.clone()), Act::SetRoll { size: 5 }] {
-        let entry = chain.act(election.id, act);
-        chain.append(&[entry]).unwrap();
-    }
+    record_acts(&mut chain, election.id, [Act::Define(election.clone()), Act::SetRoll { size: 5 }]);
     let entries = [certify(&chain, 0..2), chain.act(election.id, Act::FreezeRoll)];
     chain.append(&entries).unwrap();
     assert_eq!(chain.state.election(election.id).unwrap().roll_size(), 2);
-    for to in [Phase::Ready, Phase::Scheduled, Phase::Open] {
-        let entry = chain.act(election.id, Act::Advance { to });
-        chain.append(&[entry]).unwrap();
-    }
+    record_acts(&mut chain, election.id, [Phase::Ready, Phase::Scheduled, Phase::Open].map(|to| Act::Advance { to }));
     let vote = Entry::Cast(ballot(chain.chain(), &election, &key(1), &[1]));
     chain.append(&[vote]).unwrap();
     agree("frozen", &export(&chain, election.id), None);
@@ -466,13 +452,9 @@ fn changed_rolls_and_keys_are_judged_alike() {
         let mut chain = TestChain::new(4);
         let election = ElectionDefinition { revote, ..definition(1, &["Ada", "Bob"]) };
         chain.open_election(&election, 2).unwrap();
-        let replace = |chain: &TestChain, from: u64, to: u64| {
-            let (from, to, registrar) = (key(from).public(), key(to).public(), chain.registrar.public());
-            Entry::replace(KeyReplacement { chain: chain.chain(), election: election.id, from, to, registrar }, &chain.registrar)
-        };
+        let replace = |chain: &TestChain, from: u64, to: u64| replacement(chain, election.id, key(from).public(), to);
         let cast = |chain: &TestChain, voter: u64, sequence: u32, mark: u16| {
-            let content = ballot(chain.chain(), &election, &key(voter), &[mark]).ballot;
-            Entry::Cast(Ballot { sequence, ..content }.sign(&key(voter)))
+            Entry::Cast(vote(chain, &election, voter, sequence, vec![Selection::Marks(vec![mark])]).sign(&key(voter)))
         };
         let forgotten = Act::ExtendRoll { voters: 2, weight: 2, reason: "Joined in May".to_owned() };
         let entries = [
@@ -671,9 +653,7 @@ fn several_partitions_are_judged_alike() {
         chain.append(&[chain.change(chain.next_epoch(&[0, 1, 2, 3, 4]))]).unwrap();
     }
     let election = chains::election_on(2);
-    for act in [Act::Define(election.clone()), Act::SetRoll { size: 4 }] {
-        second.append(&[second.act(election.id, act)]).unwrap();
-    }
+    record_acts(&mut second, election.id, [Act::Define(election.clone()), Act::SetRoll { size: 4 }]);
     let bundle = bundles::bundle(&second, &second.handovers(), election.id);
     agree("second-partition", &bundle, None);
     agree("partition-inherits", &bundles::bundle(&second, &first.handovers(), election.id), Some("genesis"));

@@ -11,19 +11,18 @@ use voting_core::count::{MajorityBase, TiePurpose};
 use voting_core::election::{
     Charter, Contest, CountMethodId, ElectionDefinition, Entitlement, Phase, Precedence, Question, Secrecy, Terms,
 };
-use voting_core::entry::{Act, AttendanceChange, Determination, Entry, KeyReplacement, PaperMark, PaperStep};
+use voting_core::entry::{Act, AttendanceChange, Determination, Entry, PaperStep};
 use voting_core::ids::Digest;
 use voting_core::sealed::{Branch, RangeProof, SealedSelection, proof_hash};
 use voting_core::tally::PaperFigures;
-use voting_core::testing::chain::pseudonym;
 use voting_core::testing::sealed::{SealedChain, trustees};
 use voting_core::testing::{Draws, TestChain, definition, key, meetings};
 
+use crate::common::elections::{cast_all, copy_of, paper_mark, seated, tell};
 use crate::common::pinned;
 use crate::common::sealed::{Contests as _, RangeStatement, decode, draw, encode, hash, scalar};
 use crate::peer::agree;
 use crate::peer_sealed::Trial;
-use crate::peer_statutes::tell;
 use crate::random_bylaws::{draft, open, strike};
 
 pub(crate) fn charter(groups: &[&str], contests: Vec<(Contest, Question, Value)>) -> Charter {
@@ -54,7 +53,7 @@ pub(crate) fn marks(cells: &[u16]) -> Selection {
 }
 
 pub(crate) fn mark(number: u64, voter: Entitlement) -> Act {
-    Act::Paper(PaperStep::Mark { voters: vec![PaperMark { pseudonym: pseudonym(number), entitlement: voter.to_certified() }] })
+    paper_mark(number, voter.to_certified())
 }
 
 fn final_roll() -> Act {
@@ -64,15 +63,6 @@ fn final_roll() -> Act {
 fn decide(contest: u16, among: &[u16], picked: &[u16], by: &str) -> Act {
     let decision = json!({ "purpose": TiePurpose::Election, "among": among, "picked": picked, "by": by });
     Determination::Tie { contest, decision: serde_json::from_value::<TieDecision>(decision).unwrap() }.into_act()
-}
-
-pub(crate) fn cast(trial: &mut Trial, ballots: impl IntoIterator<Item = Vec<Selection>>) {
-    let entries: Vec<_> = (0..).zip(ballots).map(|(voter, selections)| trial.sealed.vote(voter, 1, selections)).collect();
-    trial.sealed.chain.append(&entries).unwrap();
-}
-
-pub(crate) fn seated(trial: &Trial, contest: usize) -> Vec<&str> {
-    trial.sealed.election().findings(contest).unwrap().seated.iter().map(|seated| seated.who.name.as_str()).collect()
 }
 
 pub(crate) fn pin(trial: Trial, name: &str, codes: &str) {
@@ -108,7 +98,10 @@ fn an_open_election_is_judged_alike() {
     let mut trial = begin(&charter(&[], contests), &voters);
     let ranking = |options: &[u16]| Selection::Ranking(Ranking::strict(options.iter().copied()));
     let orders: [&[u16]; 6] = [&[0, 1], &[0, 1], &[1, 2], &[1, 3], &[2, 3], &[2, 3]];
-    cast(&mut trial, (0..).zip(orders).map(|(at, order)| vec![marks(&[at % 2]), ranking(order), marks(&[u16::from(at > 3)])]));
+    cast_all(
+        &mut trial.sealed,
+        (0..).zip(orders).map(|(at, order)| vec![marks(&[at % 2]), ranking(order), marks(&[u16::from(at > 3)])]),
+    );
     let chosen = || decide(0, &[0, 1], &[0], "The chair, by casting vote");
     [chosen(), strike([(0, voters[0])])].into_iter().for_each(|act| trial.fork_act(act));
     trial.sealed.advance(Phase::Closed).unwrap();
@@ -119,7 +112,7 @@ fn an_open_election_is_judged_alike() {
     trial.sealed.act(chosen()).unwrap();
     trial.fork_act(decide(0, &[0, 1], &[1], "Ann"));
     trial.sealed.chain.certify_and_publish(trial.sealed.id).unwrap();
-    assert_eq!([0, 1, 2].map(|contest| seated(&trial, contest).join(" ")), ["Ada", "Bob Dan", "Eve Fay Gil"]);
+    assert_eq!([0, 1, 2].map(|contest| seated(trial.sealed.election(), contest).join(" ")), ["Ada", "Bob Dan", "Eve Fay Gil"]);
     pin(trial, "bylaws-open", "striking_not_announced no_such_tie invalid_reason tie_open");
 }
 
@@ -249,11 +242,11 @@ fn a_sealed_election_is_judged_alike() {
     let voters = [(1, 9), (2, 1), (1, 2), (3, 2), (2, 2), (1, 12), (1, 4)].map(voter);
     let mut trial = begin(&charter, &voters);
     let answers = |voter: u16| [bounded_answers(voter), vec![marks(&[u16::from(voter > 3)]); 3]].concat();
-    cast(&mut trial, (0..5).map(answers));
+    cast_all(&mut trial.sealed, (0..5).map(answers));
     trial.sealed.advance(Phase::Closed).unwrap();
 
     // A trustee's share of the sums that still have the ballot.
-    let mut unstruck = SealedChain { chain: trial.sealed.chain.clone(), id: trial.sealed.id, dealers: Vec::new() };
+    let mut unstruck = copy_of(&trial.sealed);
     unstruck.act(final_roll()).unwrap();
     let early = unstruck.steps(1).remove(0);
     trial.fork_step(1, early.clone());
@@ -263,7 +256,7 @@ fn a_sealed_election_is_judged_alike() {
     [strike([(0, voters[0])]), final_roll()].into_iter().for_each(|act| trial.fork_act(act));
     trial.sealed.work(&[1]).unwrap();
     trial.sealed.chain.certify_and_publish(trial.sealed.id).unwrap();
-    assert_eq!([0, 1, 2, 3, 4].map(|contest| seated(&trial, contest).join(" ")), ["Ada", "Bob", "Ada", "", "For"]);
+    assert_eq!([0, 1, 2, 3, 4].map(|contest| seated(trial.sealed.election(), contest).join(" ")), ["Ada", "Bob", "Ada", "", "For"]);
     assert!(trial.sealed.election().is_withheld(5));
     pin(trial, "bylaws-sealed", "roll_not_final roll_final sealed_decryption_sums");
 }
@@ -287,7 +280,7 @@ fn strikes_and_paper_are_judged_alike() {
         };
         trial.fork_ballot(0, Ballot { selections, ..honest.ballot.clone() });
     }
-    cast(&mut trial, (0..2).map(bounded_answers));
+    cast_all(&mut trial.sealed, (0..2).map(bounded_answers));
     trial.sealed.act(mark(2, voters[2])).unwrap();
     // The two voters without a key weigh 4 together, and neither is young.
     let unfit = [(2, voters[2]), (0, voters[1]), (4, voter((0, 0))), (4, voter((4, 0))), (4, voter((1, 1)))];
@@ -300,9 +293,7 @@ fn strikes_and_paper_are_judged_alike() {
         .into_iter()
         .for_each(|(who, weight)| trial.fork(&[trial.certification(who, weight)]));
     [strike([(4, voters[4])]), mark(4, voters[4]), mark(5, voter((3, 0)))].into_iter().for_each(|act| trial.fork_act(act));
-    let (registrar, chain) = (trial.sealed.chain.registrar.clone(), trial.sealed.chain.chain());
-    let (election, from, to) = (trial.sealed.id, key(3).public(), key(9).public());
-    trial.fork(&[Entry::replace(KeyReplacement { chain, election, from, to, registrar: registrar.public() }, &registrar)]);
+    trial.fork(&[trial.replacement(trial.sealed.id, 3, 9)]);
     trial.sealed.advance(Phase::Closed).unwrap();
     [Act::Paper(PaperStep::Settle), Act::Tally { report: Digest([1; 32]) }].into_iter().for_each(|act| trial.fork_act(act));
     [final_roll(), Act::Paper(PaperStep::Settle)].into_iter().for_each(|act| trial.sealed.act(act).unwrap());
@@ -317,7 +308,7 @@ fn strikes_and_paper_are_judged_alike() {
         ["Ann", "Ben"].into_iter().for_each(|teller| trial.sealed.act(tell(at, teller, figures(values))).unwrap());
     }
     trial.sealed.chain.certify_and_publish(trial.sealed.id).unwrap();
-    assert_eq!([0, 1, 2].map(|contest| seated(&trial, contest).join(" ")), ["Bob", "Ada", "Bob"]);
+    assert_eq!([0, 1, 2].map(|contest| seated(trial.sealed.election(), contest).join(" ")), ["Bob", "Ada", "Bob"]);
     let codes =
         "overvote invalid_strike roll_full audience_full voter_struck wrong_phase roll_outweighed roll_not_final paper_figures";
     trial.pin_and_compare("bylaws-strikes", codes);
@@ -348,7 +339,7 @@ fn an_unopened_ballot_is_tried_for_each_list() {
     charter.terms = charter.terms.with_paper(Some(Precedence::PaperWins));
     let voters = [(2, 0), (3, 0)].map(voter);
     let mut trial = begin(&charter, &voters);
-    cast(&mut trial, [vec![marks(&[0, 2])]]);
+    cast_all(&mut trial.sealed, [vec![marks(&[0, 2])]]);
     let figures = PaperFigures { valid: 3, votes: vec![1, 2, 1, 2], ..PaperFigures::default() };
     let paper = [mark(1, voters[1]), Act::Advance { to: Phase::Closed }, Act::Paper(PaperStep::SettleAlone)];
     let told = ["Ann", "Ben"].map(|teller| tell(0, teller, figures.clone()));

@@ -7,9 +7,10 @@ use voting_core::election::Phase;
 use voting_core::entry::AttendanceChange::Arrive;
 use voting_core::entry::{Act, Determination, Wording};
 
+use crate::common::elections::{cast_all, seated};
 use crate::corrections::correct;
 use crate::editions::{chair_and_council, meeting, recounted, rename, voters};
-use crate::peer_bylaws::{cast, marks, pin, seated};
+use crate::peer_bylaws::{marks, pin};
 use crate::peer_sealed::Trial;
 use crate::random_bylaws::{draft, leave_list, open, second_edition};
 
@@ -31,7 +32,7 @@ fn an_open_election_is_judged_alike() {
     for act in [rename(1, "Anne"), rename(0, "Ann"), rename(0, "anne"), rename(5, "Eve"), no_list, rename(0, "Alan")] {
         trial.fork_act(act);
     }
-    cast(&mut trial, (0..5).map(|voter| vec![marks(&[u16::from(voter > 0)]), marks(&[u16::from(voter > 2)])]));
+    cast_all(&mut trial.sealed, (0..5).map(|voter| vec![marks(&[u16::from(voter > 0)]), marks(&[u16::from(voter > 2)])]));
     trial.sealed.advance(Phase::Closed).unwrap();
     trial.sealed.act(leave_list(1, 0)).unwrap();
     let unexplained = Determination::Withdrawal { contest: 1, person: 2, reason: String::new() }.into_act();
@@ -40,7 +41,7 @@ fn an_open_election_is_judged_alike() {
     }
     trial.sealed.chain.certify_and_publish(trial.sealed.id).unwrap();
     trial.fork_act(leave_list(1, 2));
-    assert_eq!(seated(&trial, 1), ["Ann", "Bob", "Abe"]);
+    assert_eq!(seated(trial.sealed.election(), 1), ["Ann", "Bob", "Abe"]);
     pin(trial, "editions-open", "invalid_edition wrong_phase invalid_correction no_such_person invalid_reason");
 }
 
@@ -48,7 +49,7 @@ fn an_open_election_is_judged_alike() {
 fn a_sealed_recount_is_judged_alike() {
     let mut trial = Trial::of(recounted(true));
     trial.fork_act(second_edition());
-    assert_eq!(seated(&trial, 0), ["Ada", "Dan"]);
+    assert_eq!(seated(trial.sealed.election(), 0), ["Ada", "Dan"]);
     pin(trial, "editions-sealed", "wrong_phase");
 }
 

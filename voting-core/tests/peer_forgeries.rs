@@ -5,25 +5,19 @@ use voting_core::Ranking;
 use voting_core::ballot::Selection;
 use voting_core::election::{Phase, Precedence, Terms};
 use voting_core::entry::{Act, Entry, PaperStep, TrusteeStep};
-use voting_core::sealed::mix::{MixPart, MixStatement, MixStep};
+use voting_core::sealed::mix::{MixPart, MixStep};
 use voting_core::tally::PaperFigures;
 use voting_core::testing::sealed::SealedChain;
 use voting_core::testing::{TestChain, mixed, statutes};
 
+use crate::common::elections::tell;
+use crate::mix_ledger::forged_mix;
 use crate::peer_sealed::Trial;
-use crate::peer_statutes::{sizes, tell};
+use crate::peer_statutes::sizes;
 
-/// The first trustee's mix with other outputs, and with every hash adjusted to them.
+/// The entries of the first trustee's [`forged_mix`].
 fn mix_with(sealed: &SealedChain, change: fn(&mut MixPart)) -> [Entry; 2] {
-    let [TrusteeStep::Mix(MixStep::Begin(begin)), TrusteeStep::Mix(MixStep::Part(part))] = &sealed.steps(1)[..] else {
-        panic!("a short list is mixed in one part")
-    };
-    let (mut begin, mut part) = (begin.clone(), part.clone());
-    change(&mut part);
-    begin.links = part.links();
-    let election = *sealed.sealed().seal().unwrap().verifier().election();
-    part.attempt = MixStatement::new(election, 1, 1, sealed.sealed().mixes()[0].list()).challenges(&begin).attempt;
-    [MixStep::Begin(begin), MixStep::Part(part)].map(|step| sealed.trustee(1, TrusteeStep::Mix(step)))
+    forged_mix(sealed, 1, change).map(|step| sealed.trustee(1, step))
 }
 
 #[test]

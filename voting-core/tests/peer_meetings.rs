@@ -7,7 +7,7 @@ use voting_core::election::{
     Charter, Contest, CountMethodId, Phase, Precedence, ProxyRules, Question, Quorum, RevoteRule, Secrecy, Terms, Timing, VoteOf,
 };
 use voting_core::entry::AttendanceChange::{Arrive, Leave, Revoke};
-use voting_core::entry::{Act, AttendanceChange, AttendanceStep, Entry, KeyReplacement, PaperMark, PaperStep};
+use voting_core::entry::{Act, AttendanceChange, AttendanceStep, Entry, PaperStep};
 use voting_core::ids::Digest;
 use voting_core::testing::chain::pseudonym;
 use voting_core::testing::meetings::{self, PROXIES, grant, opening};
@@ -16,6 +16,7 @@ use voting_core::testing::statutes::{self, SIZES, entitlement};
 use voting_core::testing::{TestChain, definition, key};
 use voting_core::{ElectionId, PartitionId};
 
+use crate::common::elections::{paper_mark, replacement};
 use crate::common::pinned::{pin, vector_path};
 use crate::meetings::cancel;
 use crate::peer::{agree, python};
@@ -30,8 +31,7 @@ fn extension(voters: u64) -> Act {
 }
 
 fn mark(member: u64) -> Act {
-    let mark = PaperMark { pseudonym: pseudonym(member), entitlement: entitlement(member).weight };
-    Act::Paper(PaperStep::Mark { voters: vec![mark] })
+    paper_mark(member, entitlement(member).weight)
 }
 
 fn changed(mut charter: Charter, change: impl FnOnce(&mut Charter)) -> Charter {
@@ -79,9 +79,7 @@ impl Trial {
     }
 
     pub(crate) fn replacement(&self, election: ElectionId, from: u64, to: u64) -> Entry {
-        let (chain, registrar) = (self.sealed.chain.chain(), &self.sealed.chain.registrar);
-        let (from, to) = (key(from).public(), key(to).public());
-        Entry::replace(KeyReplacement { chain, election, from, to, registrar: registrar.public() }, registrar)
+        replacement(&self.sealed.chain, election, key(from).public(), to)
     }
 
     #[track_caller]

@@ -18,6 +18,7 @@ use voting_core::testing::proceedings::{
 use voting_core::testing::sealed::SealedChain;
 use voting_core::testing::statutes;
 
+use crate::common::elections::do_duties;
 use crate::meetings::cancel;
 use crate::peer_sealed::Trial;
 use crate::proceedings::{decision_with, draft, every_kind, hands, notice, unsound_in_a_draft, unsound_in_session};
@@ -45,9 +46,7 @@ fn announce(trial: &mut Trial) {
     trial.fork_each([topic(2), topic(10), topic(11), Withdrawal(item(2)), Withdrawal(item(11))]);
     trial.sealed.advance(Phase::Ready).unwrap();
     trial.proceed([Proceeding::Procedure(RULES)]);
-    while !trial.sealed.election().duties().is_empty() {
-        trial.sealed.work(&[1]).unwrap();
-    }
+    do_duties(&mut trial.sealed);
     trial.sealed.advance(Phase::Scheduled).unwrap();
     trial.record(trial.sealed.entitle(0..statutes::VOTERS));
     trial.fork_each([Proceeding::Procedure(RULES), notice(), Debate(None)]);

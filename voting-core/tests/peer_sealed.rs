@@ -8,8 +8,8 @@ use std::path::PathBuf;
 use borsh::{BorshDeserialize, BorshSerialize};
 use data_encoding::{BASE64, HEXLOWER};
 use serde_json::json;
+use voting_core::Canonical as _;
 use voting_core::ballot::{Ballot, Selection};
-use voting_core::bundle::BundleWriter;
 use voting_core::election::{Charter, Contest, CountMethodId, ElectionDefinition, Phase, SERVER_TRUSTEE, Secrecy, Terms};
 use voting_core::entry::{Act, Challenge, Entry, TrusteeStep};
 use voting_core::ids::Digest;
@@ -20,9 +20,9 @@ use voting_core::testing::chain::pseudonym;
 use voting_core::testing::mixed::{answers, charter};
 use voting_core::testing::sealed::{SealedChain, trustee_key, trustees};
 use voting_core::testing::{Draws, TestChain, key};
-use voting_core::{Canonical as _, PartitionId};
 
-use crate::common::bundles::frames;
+use crate::common::bundles::{frames, with_votes};
+use crate::common::elections::copy_of;
 use crate::mix_rows::points_with;
 use crate::peer::{agree, library_verdict, python};
 use crate::sealed_ceremony::say;
@@ -53,12 +53,8 @@ struct Fork {
 
 /// The bundle of a fork. A meeting's has these entries even if they failed to define a vote.
 fn bundle_with(fork: &SealedChain, entries: &[Entry]) -> Vec<u8> {
-    let (election, chain) = (fork.election(), &fork.chain);
-    let votes: Vec<_> = election.votes().iter().copied().chain(entries.iter().filter_map(Entry::election)).collect();
-    let writer = BundleWriter::in_format(election.format(), Vec::new(), &chain.genesis, PartitionId::MAIN, &[], fork.id);
-    let mut writer = writer.unwrap().with_votes(&votes);
-    chain.blocks.iter().for_each(|block| writer.block(block).unwrap());
-    writer.finish(&chain.state).unwrap()
+    let votes: Vec<_> = fork.election().votes().iter().copied().chain(entries.iter().filter_map(Entry::election)).collect();
+    with_votes(fork, &votes)
 }
 
 /// An honest election, and the forks made along the way.
@@ -80,7 +76,7 @@ impl Trial {
 
     /// Notes what the library says to these entries as the next block. The honest chain stays as it is.
     pub(crate) fn fork(&mut self, entries: &[Entry]) {
-        let mut fork = SealedChain { chain: self.sealed.chain.clone(), id: self.sealed.id, dealers: Vec::new() };
+        let mut fork = copy_of(&self.sealed);
         let code = fork.chain.append(entries).err().map(|refusal| refusal.code());
         if code.is_some() {
             fork.chain.append_unchecked(entries);
@@ -364,7 +360,7 @@ fn a_list_in_several_parts_is_judged_alike() {
     trial.sealed.advance(Phase::Closed).unwrap();
 
     let mix = trial.sealed.steps(1);
-    let mut ahead = SealedChain { chain: trial.sealed.chain.clone(), id: trial.sealed.id, dealers: Vec::new() };
+    let mut ahead = copy_of(&trial.sealed);
     mix.iter().for_each(|step| ahead.send(1, step.clone()).unwrap());
     let steps: Vec<_> = mix.into_iter().chain(ahead.steps(1)).map(|step| ahead.trustee(1, step)).collect();
     assert_eq!(steps.len(), 6, "a beginning, two parts, two batches and the sums");
@@ -415,7 +411,7 @@ fn charters_are_judged_alike() {
     trial.sealed = trial.sealed.opened(1).unwrap();
     trial.record(trial.sealed.cast(0, 1, &answers(0, &[2, 1])));
     trial.act(Act::Advance { to: Phase::Closed });
-    let mut ahead = SealedChain { chain: trial.sealed.chain.clone(), id: trial.sealed.id, dealers: Vec::new() };
+    let mut ahead = copy_of(&trial.sealed);
     let mut steps = Vec::new();
     for trustee in [1, 2, 1] {
         steps.extend(ahead.steps(trustee).into_iter().map(|step| ahead.trustee(trustee, step)));

@@ -10,7 +10,7 @@ use voting_core::count::{Comparison, MajorityBase, QuorumOf, RequiredMajority, T
 use voting_core::election::{
     BallotForm, Charter, Contest, CountMethodId, ElectionDefinition, Headcount, Phase, Precedence, Question, RevoteRule, Terms,
 };
-use voting_core::entry::{Act, Challenge, Entry, PaperMark, PaperStep, TrusteeStep};
+use voting_core::entry::{Act, Challenge, Entry, PaperStep, TrusteeStep};
 use voting_core::ids::Digest;
 use voting_core::tally::PaperFigures;
 use voting_core::testing::chain::pseudonym;
@@ -18,6 +18,7 @@ use voting_core::testing::sealed::SealedChain;
 use voting_core::testing::statutes::{SIZES, VOTERS, answers, charter, draft, entitlement, marks, open};
 use voting_core::testing::{Numbers, TestChain, definition, key};
 
+use crate::common::elections::{copy_of, do_duties, paper_mark, tell};
 use crate::common::pinned::vector_path;
 use crate::peer::{agree, python};
 use crate::peer_sealed::Trial;
@@ -43,16 +44,8 @@ pub(crate) fn sizes(youth: (u64, u64), wardens: (u64, u64)) -> Act {
     Act::CountAudiences { sizes: [youth, wardens].map(|(voters, weight)| Headcount { voters, weight }).into() }
 }
 
-fn mark_as(voter: u64, entitlement: u64) -> Act {
-    Act::Paper(PaperStep::Mark { voters: vec![PaperMark { pseudonym: pseudonym(voter), entitlement }] })
-}
-
 fn unmark(voter: u64) -> Act {
     Act::Paper(PaperStep::Unmark { voter: pseudonym(voter) })
-}
-
-pub(crate) fn tell(contest: u16, teller: &str, figures: PaperFigures) -> Act {
-    Act::Paper(PaperStep::Count { contest, teller: teller.to_owned(), figures })
 }
 
 /// A ballot that is for the motion.
@@ -155,7 +148,7 @@ fn open_election_is_judged_alike(precedence: Precedence) {
     [Phase::Scheduled, Phase::Open].into_iter().for_each(|to| trial.act(Act::Advance { to }));
     for entitlement in [YOUNG, 4 * YOUNG + 1, YOUNG + 2, YOUNG + 1, 8] {
         fork_certifying(&mut trial, 3, entitlement);
-        trial.fork_act(mark_as(3, entitlement));
+        trial.fork_act(paper_mark(3, entitlement));
     }
     trial.fork_act(sizes((5, 8), (3, 6)));
     trial.act(Act::ExtendRoll { voters: 1, weight: 1, reason: "Forgotten".to_owned() });
@@ -168,7 +161,7 @@ fn open_election_is_judged_alike(precedence: Precedence) {
 
     fork_ballots(&mut trial, 0);
     trial.sealed.chain.append(&[in_favour(&trial, 0, 1), in_favour(&trial, 2, 1)]).unwrap();
-    for act in [marks([]), marks([4, 4]), mark_as(1, 2), unmark(1), SETTLE, tell(0, "Ann", PaperFigures::default())] {
+    for act in [marks([]), marks([4, 4]), paper_mark(1, 2), unmark(1), SETTLE, tell(0, "Ann", PaperFigures::default())] {
         trial.fork_act(act);
     }
     trial.act(marks([1, 2, 4, 5, 6, 8]));
@@ -194,7 +187,7 @@ fn open_election_is_judged_alike(precedence: Precedence) {
     for (number, teller) in [0].into_iter().chain(0..).zip(names) {
         trial.sealed.act(tell(0, teller, unlike(number))).unwrap();
     }
-    let mut ahead = SealedChain { chain: trial.sealed.chain.clone(), id: trial.sealed.id, dealers: Vec::new() };
+    let mut ahead = copy_of(&trial.sealed);
     let mut entries = Vec::new();
     for (number, teller) in (8..).zip(["Ninth", "Tenth", "Eleventh"]) {
         entries.push(ahead.chain.act(ahead.id, tell(0, teller, unlike(number))));
@@ -233,7 +226,7 @@ fn a_sealed_election_with_paper_is_judged_alike() {
     trial.act(marks([3, 8]));
     trial.act(Act::Advance { to: Phase::Closed });
 
-    let mut ahead = SealedChain { chain: trial.sealed.chain.clone(), id: trial.sealed.id, dealers: Vec::new() };
+    let mut ahead = copy_of(&trial.sealed);
     ahead.act(SETTLE).unwrap();
     ahead.tellers_acts().into_iter().for_each(|act| ahead.act(act).unwrap());
     let begin = ahead.steps(1).remove(0);
@@ -269,9 +262,7 @@ fn a_sealed_election_without_paper_is_judged_alike() {
     trial.act(Act::Advance { to: Phase::Ready });
     trial.fork_act(sizes((4, 7), (2, 2)));
     trial.fork_act(Act::FreezeRoll);
-    while !trial.sealed.election().duties().is_empty() {
-        trial.sealed.work(&[1]).unwrap();
-    }
+    do_duties(&mut trial.sealed);
     [Phase::Scheduled, Phase::Open].into_iter().for_each(|to| trial.act(Act::Advance { to }));
     trial.fork_act(marks([3]));
     trial.sealed.chain.append(&[0, 1, 2].map(|voter| in_favour(&trial, voter, 1))).unwrap();

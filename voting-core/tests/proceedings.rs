@@ -19,6 +19,7 @@ use voting_core::testing::{TestChain, definition, key, statutes};
 use voting_core::{Digest, PublicKey, Timestamp};
 
 use crate::common::code;
+use crate::common::elections::copy_of;
 use crate::meetings::{AGAINST, FOR, cancel, outcome, replace, state};
 
 const ACCEPTED: &str = "accepted";
@@ -40,9 +41,7 @@ pub(crate) fn plain_session() -> SealedChain {
 
 /// What the ledger would say to a proceeding. The meeting stays as it is.
 fn verdict(meeting: &SealedChain, proceeding: &Proceeding) -> &'static str {
-    let mut chain = meeting.chain.clone();
-    let entry = chain.act(meeting.id, proceeding.clone().into_act());
-    chain.append(&[entry]).map_or_else(|refusal| refusal.code(), |_| ACCEPTED)
+    copy_of(meeting).proceed(proceeding.clone()).map_or_else(|refusal| refusal.code(), |()| ACCEPTED)
 }
 
 #[track_caller]

@@ -13,6 +13,7 @@ use voting_core::testing::chain::pseudonym;
 use voting_core::testing::sealed::SealedChain;
 use voting_core::testing::{Numbers, TestChain, definition};
 
+use crate::common::elections::do_duties;
 use crate::common::pinned::hex;
 use crate::peer_statutes::flipped;
 
@@ -47,9 +48,7 @@ pub(crate) fn draft(charter: &Charter, voters: &[Entitlement]) -> Option<SealedC
 /// Certifies these voters, who are numbered from 0, and opens the election.
 pub(crate) fn open(election: &mut SealedChain, voters: &[Entitlement]) -> Option<()> {
     election.advance(Phase::Ready).ok()?;
-    while !election.election().duties().is_empty() {
-        election.work(&[1]).unwrap();
-    }
+    do_duties(election);
     let certified = (0..).zip(voters).map(|(number, voter)| (pseudonym(number), voter.to_certified(), number));
     election.chain.append(&[election.chain.certification(election.id, certified)]).unwrap();
     [Phase::Scheduled, Phase::Open].into_iter().for_each(|to| election.advance(to).unwrap());

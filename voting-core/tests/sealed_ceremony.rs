@@ -12,13 +12,10 @@ use voting_core::sealed::{Aggregate, Point, SealedHash, ShareOfKey, combine};
 use voting_core::testing::sealed::{complete_ceremony, dealers, honest_message, trustee_key};
 use voting_core::testing::{Draws, key};
 
-use crate::common::sealed::{decode, encode, exponent, hash, scalar};
-
-const IDENTITY: Point = Point([0; 32]);
-const NOT_CANONICAL: Point = Point([1; 32]);
+use crate::common::sealed::{IDENTITY, NOT_CANONICAL, add, decode, encode, exponent, hash, scalar, shift};
 
 /// Runs a ceremony until it reaches `phase`.
-fn until(phase: CeremonyPhase, ceremony: &mut Ceremony, dealers: &[Dealer]) {
+pub(crate) fn until(phase: CeremonyPhase, ceremony: &mut Ceremony, dealers: &[Dealer]) {
     while ceremony.phase() < phase {
         let dealer = dealers.iter().find(|dealer| ceremony.missing().contains(&dealer.index())).unwrap();
         ceremony.apply(&honest_message(ceremony, dealer).unwrap()).unwrap();
@@ -163,7 +160,7 @@ fn nobody_can_choose_points_after_seeing_the_others() {
     refused(&mut ceremony, &rogue, "ceremony_commitment", Some(3));
     // The transport key differs from the committed one.
     let (coefficients, mut transport) = revealed(&honest[2]);
-    transport.point = encode(&(decode(&transport.point) + G));
+    shift(&mut transport.point);
     let other = say(&ceremony, 3, Step::Reveal { coefficients, transport });
     refused(&mut ceremony, &other, "ceremony_commitment", Some(3));
 }
@@ -189,12 +186,11 @@ fn reveals(change: impl Fn(&mut Vec<ProvenPoint>, &mut ProvenPoint, &SignedMessa
 fn every_point_is_proved() {
     let proof = |coefficient| CeremonyRefusal::Proof { trustee: 3, coefficient };
     let shifted = |proven: &ProvenPoint| ProvenPoint { response: scalar(&(exponent(&proven.response) + Exponent::ONE)), ..*proven };
-    let moved = |point: &Point| encode(&(decode(point) + G));
     for j in 0..2u16 {
         let at = usize::from(j);
         assert_eq!(reveals(|points, _, _| points[at] = shifted(&points[at])), proof(Some(j)));
-        assert_eq!(reveals(|points, _, _| points[at].point = moved(&points[at].point)), proof(Some(j)));
-        assert_eq!(reveals(|points, _, _| points[at].commitment = moved(&points[at].commitment)), proof(Some(j)));
+        assert_eq!(reveals(|points, _, _| shift(&mut points[at].point)), proof(Some(j)));
+        assert_eq!(reveals(|points, _, _| shift(&mut points[at].commitment)), proof(Some(j)));
         assert_eq!(reveals(|points, _, _| points[at].point = IDENTITY).code(), "sealed_identity");
         assert_eq!(reveals(|points, _, _| points[at].point = NOT_CANONICAL).code(), "sealed_point");
         assert_eq!(reveals(|points, _, _| points[at].commitment = NOT_CANONICAL).code(), "sealed_point");
@@ -262,8 +258,7 @@ fn a_wrong_share_is_complained_about_and_opened() {
     };
     refused(&mut ceremony, &open(&|shares| shares.clear()), "ceremony_openings", Some(1));
     refused(&mut ceremony, &open(&|shares| shares[0].recipient = 3), "ceremony_openings", Some(1));
-    let add_one = |share: &mut voting_core::sealed::Scalar| *share = scalar(&(exponent(share) + Exponent::ONE));
-    refused(&mut ceremony, &open(&|shares| add_one(&mut shares[0].share)), "ceremony_share", Some(1));
+    refused(&mut ceremony, &open(&|shares| add(&mut shares[0].share, Exponent::ONE)), "ceremony_share", Some(1));
     // The dealer reveals the correct share and stays qualified. The complainer uses the revealed share.
     ceremony.apply(&opening).unwrap();
     complete_ceremony(&mut ceremony, &dealers);

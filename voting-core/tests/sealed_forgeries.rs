@@ -3,24 +3,19 @@
 
 use std::sync::OnceLock;
 
-use curve25519_dalek::constants::RISTRETTO_BASEPOINT_POINT as G;
 use curve25519_dalek::scalar::Scalar as Exponent;
 use voting_core::ballot::{Ballot, Selection};
 use voting_core::codec::Canonical;
 use voting_core::ids::ElectionId;
 use voting_core::ranking::Ranking;
 use voting_core::sealed::{
-    Aggregate, BallotOpening, BallotRefusal, DecryptionShare, OpenedOption, OpeningError, Part, PartialDecryption, Point,
+    Aggregate, BallotOpening, BallotRefusal, Ciphertext, DecryptionShare, OpenedOption, OpeningError, Part, PartialDecryption,
     RangeProof, SealVerifier, SealedContest, SealedElection, SealedHash, Sealer, SeenCiphertexts, proof_hash, verify_partial,
 };
 use voting_core::testing::sealed::TestSeal;
 use voting_core::testing::{Draws, key};
 
-use crate::common::sealed::{Contests as _, RangeStatement, decode, encode, exponent, scalar};
-
-/// An invalid point encoding: an odd field element.
-const NOT_CANONICAL: Point = Point([1; 32]);
-const IDENTITY: Point = Point([0; 32]);
+use crate::common::sealed::{Contests as _, IDENTITY, NOT_CANONICAL, RangeStatement, add, scalar, shift};
 
 struct Scene {
     seal: TestSeal,
@@ -70,10 +65,6 @@ fn with(change: impl FnOnce(&mut Ballot)) -> Ballot {
     forged
 }
 
-fn next(point: &Point) -> Point {
-    encode(&(decode(point) + G))
-}
-
 /// Lists the ballot's proofs by contest and part.
 fn proofs() -> Vec<(u16, Part)> {
     (0..scene().ballot.selections.len())
@@ -108,8 +99,8 @@ fn every_field_of_every_branch_counts() {
         for at in 0..branches {
             let branch = |change: &dyn Fn(&mut RangeProof)| with(|forged| change(proof(forged, contest, part)));
             let forged = [
-                branch(&|proof| proof.branches[at].a = next(&proof.branches[at].a)),
-                branch(&|proof| proof.branches[at].b = next(&proof.branches[at].b)),
+                branch(&|proof| shift(&mut proof.branches[at].a)),
+                branch(&|proof| shift(&mut proof.branches[at].b)),
                 branch(&|proof| proof.branches[at].a = IDENTITY),
                 branch(&|proof| proof.branches[at].b = IDENTITY),
                 branch(&|proof| add(&mut proof.branches[at].challenge, Exponent::ONE)),
@@ -140,29 +131,20 @@ fn every_field_of_every_branch_counts() {
     }
 }
 
-fn add(to: &mut voting_core::sealed::Scalar, what: Exponent) {
-    *to = scalar(&(exponent(to) + what));
-}
-
 #[test]
 fn every_ciphertext_counts() {
     for contest in 0..scene().ballot.selections.len() {
         let selection = scene().ballot.contest(contest);
         for option in 0..selection.options.len() {
-            let forge = |alpha: Option<Point>, beta: Option<Point>| {
-                with(|forged| {
-                    let ciphertext = &mut forged.contest_mut(contest).options[option].ciphertext;
-                    ciphertext.alpha = alpha.unwrap_or(ciphertext.alpha);
-                    ciphertext.beta = beta.unwrap_or(ciphertext.beta);
-                })
+            let forge = |change: &dyn Fn(&mut Ciphertext)| {
+                with(|forged| change(&mut forged.contest_mut(contest).options[option].ciphertext))
             };
-            let ciphertext = selection.options[option].ciphertext;
             let expected = BallotRefusal::Proof { contest: contest as u16, part: Part::Option(option as u16) };
-            assert_eq!(refused(&forge(Some(next(&ciphertext.alpha)), None), "sealed_range"), expected);
+            assert_eq!(refused(&forge(&|pair| shift(&mut pair.alpha)), "sealed_range"), expected);
             // Add one vote to the ciphertext.
-            assert_eq!(refused(&forge(None, Some(next(&ciphertext.beta))), "sealed_range"), expected);
+            assert_eq!(refused(&forge(&|pair| shift(&mut pair.beta)), "sealed_range"), expected);
             for (bad, code) in [(IDENTITY, "sealed_identity"), (NOT_CANONICAL, "sealed_point")] {
-                for forged in [forge(Some(bad), None), forge(None, Some(bad))] {
+                for forged in [forge(&|pair| pair.alpha = bad), forge(&|pair| pair.beta = bad)] {
                     let refusal = refused(&forged, code);
                     assert_eq!(scene().verifier.read_verified(&forged), Err(refusal), "it is no ciphertext, whoever says so");
                 }
@@ -205,7 +187,7 @@ fn no_ballot_serves_another_election() {
         other(&|election| election.authorities.0[0] ^= 1),
         other(&|election| election.parameters.threshold = 3),
         other(&|election| election.parameters.trustees = 4),
-        other(&|election| election.key = next(&election.key)),
+        other(&|election| shift(&mut election.key)),
     ];
     for election in elections {
         assert_ne!(election.hash(), seal.hash());
@@ -261,15 +243,9 @@ fn an_opening_opens_its_ballot_only() {
         assert_eq!((clear, clear.code()), (OpeningError::Form, "sealed_opening_form"));
         for option in 0..ballot.contest(contest).options.len() {
             let expected = OpeningError::Ciphertext { contest, option };
-            let move_alpha = |ballot: &mut Ballot| {
-                let alpha = &mut ballot.contest_mut(contest).options[option].ciphertext.alpha;
-                *alpha = next(alpha);
-            };
+            let move_alpha = |ballot: &mut Ballot| shift(&mut ballot.contest_mut(contest).options[option].ciphertext.alpha);
             assert_eq!(wrong(&move_alpha), expected);
-            let move_beta = |ballot: &mut Ballot| {
-                let beta = &mut ballot.contest_mut(contest).options[option].ciphertext.beta;
-                *beta = next(beta);
-            };
+            let move_beta = |ballot: &mut Ballot| shift(&mut ballot.contest_mut(contest).options[option].ciphertext.beta);
             assert_eq!((wrong(&move_beta), expected.code()), (expected, "sealed_opening"));
         }
     }
@@ -400,7 +376,7 @@ fn a_copied_ballot_is_seen_before() {
     // A new ballot reuses the `alpha` of one ciphertext with a different `beta`.
     let mut copy = neighbours[0].clone();
     copy.contest_mut(1).options[0].ciphertext = ballot.contest(0).options[0].ciphertext;
-    copy.contest_mut(1).options[0].ciphertext.beta = next(&copy.contest(1).options[0].ciphertext.beta);
+    shift(&mut copy.contest_mut(1).options[0].ciphertext.beta);
     assert_eq!(seen.find(&copy), Some(first));
     let earlier = seen.clone();
     assert_eq!(seen.insert(&copy), Err(first));
@@ -469,12 +445,12 @@ fn no_decryption_can_be_forged() {
             let share = |change: &dyn Fn(&mut DecryptionShare)| {
                 refused(&|forged| change(&mut forged.contests[contest][option]), "sealed_decryption_proof");
             };
-            share(&|share| share.share = next(&share.share));
+            share(&|share| shift(&mut share.share));
             share(&|share| share.share = IDENTITY);
             share(&|share| share.share = NOT_CANONICAL);
-            share(&|share| share.a = next(&share.a));
+            share(&|share| shift(&mut share.a));
             share(&|share| share.a = NOT_CANONICAL);
-            share(&|share| share.b = next(&share.b));
+            share(&|share| shift(&mut share.b));
             share(&|share| share.b = NOT_CANONICAL);
             share(&|share| add(&mut share.response, Exponent::ONE));
         }

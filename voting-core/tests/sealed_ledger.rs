@@ -17,8 +17,10 @@ use voting_core::testing::sealed::{SealedChain, honest_message, trustee_key, tru
 use voting_core::testing::{MemoryScratch, TestChain, definition, key};
 use voting_core::verify::{Check, Options, Outcome, one_by_one, verify, verify_election};
 
-use crate::common::bundles::export;
-use crate::common::code;
+use crate::common::bundles::{export, failed};
+use crate::common::elections::{cast_all, certify, next_step, record_acts};
+use crate::common::sealed::Contests as _;
+use crate::common::{code, marks};
 
 fn questions() -> ElectionDefinition {
     let mut definition = definition(7, &["Ada", "Bob", "Cyd"]);
@@ -29,10 +31,14 @@ fn questions() -> ElectionDefinition {
     definition
 }
 
+/// An election of the [`questions`] that is ready for the ceremony of its trustees.
+fn ready(trustees: Trustees, roll: u64) -> Result<SealedChain, Refusal> {
+    SealedChain::ready(TestChain::new(4), &ElectionDefinition { secrecy: Secrecy::Sealed(trustees), ..questions() }, roll)
+}
+
 fn says(mark: u16, days: &[u16], tea: u16) -> Vec<Selection> {
-    let days = if days.is_empty() { Selection::Blank } else { Selection::Marks(days.to_vec()) };
     let scores = [(0, tea), (1, 1)].into_iter().filter(|(_, score)| *score > 0).collect();
-    vec![Selection::Marks(vec![mark]), days, Selection::Scores(scores)]
+    vec![marks(&[mark]), marks(days), Selection::Scores(scores)]
 }
 
 /// Twelve voters: one votes twice and one challenges a ballot. Trustee 2 is absent and trustee 4 cheats.
@@ -53,8 +59,7 @@ fn counted() -> (SealedChain, BallotHash) {
         if trustee == 3 {
             let mut part = sealed.part(4);
             part.contests[0][0].share = part.contests[0][1].share;
-            let entry = sealed.trustee(4, TrusteeStep::Decrypt(part));
-            assert_eq!(code(sealed.chain.append(&[entry])), "sealed_decryption_proof");
+            assert_eq!(code(sealed.send(4, TrusteeStep::Decrypt(part))), "sealed_decryption_proof");
         }
         sealed.decrypt(trustee).unwrap();
     }
@@ -74,21 +79,10 @@ fn three_of_five_trustees_count_what_nobody_has_read() {
     assert_eq!((sealed.election().voted(), sealed.election().ballots(), sealed.sealed().challenged()), (12, 13, 1));
     assert!(sealed.sealed().challenge_position(voided).is_some());
 
-    let id = sealed.id;
-    let seed = voting_core::Digest(
-        sealed
-            .chain
-            .blocks
-            .iter()
-            .find(|b| Some(b.block.header.height) == sealed.election().closed_height())
-            .unwrap()
-            .block
-            .hash()
-            .0,
-    );
+    let closing = sealed.chain.blocks.iter().find(|block| Some(block.block.header.height) == sealed.election().closed_height());
+    let seed = voting_core::Digest(closing.unwrap().block.hash().0);
     let report = sealed.election().tally().unwrap().report(sealed.election().definition(), seed, 12);
-    let tally = sealed.chain.act(id, Act::Tally { report: report.digest() });
-    sealed.chain.append(&[tally]).unwrap();
+    sealed.act(Act::Tally { report: report.digest() }).unwrap();
     sealed.advance(Phase::Published).unwrap();
     let bytes = export(&sealed.chain, sealed.id);
     let scratch: Arc<dyn Scratch> = Arc::new(MemoryScratch::new(1));
@@ -128,17 +122,12 @@ fn forged_ballots_are_refused_by_every_authority() {
         change(&mut ballot);
         Entry::Cast(ballot.sign(&key(0)))
     };
-    let sealed_at = |ballot: &mut Ballot, contest: usize, change: &dyn Fn(&mut voting_core::sealed::SealedSelection)| {
-        if let Selection::Sealed(selection) = &mut ballot.selections[contest] {
-            change(selection);
-        }
-    };
     let other = good(&sealed, 1).ballot;
     let forgeries: Vec<(Entry, &str)> = vec![
         (sign(&|ballot| ballot.selections[0] = Selection::Marks(vec![0])), "sealed_open"),
         (sign(&|ballot| ballot.selections.truncate(2)), "sealed_contests"),
-        (sign(&|ballot| sealed_at(ballot, 0, &|selection| selection.options.swap(0, 1))), "sealed_range"),
-        (sign(&|ballot| sealed_at(ballot, 0, &|selection| selection.limit = None)), "sealed_form"),
+        (sign(&|ballot| ballot.contest_mut(0).options.swap(0, 1)), "sealed_range"),
+        (sign(&|ballot| ballot.contest_mut(0).limit = None), "sealed_form"),
         (sign(&|ballot| ballot.selections[0] = other.selections[0].clone()), "sealed_range"),
         (sign(&|ballot| ballot.sequence = 2), "sealed_range"),
         (sign(&|ballot| ballot.context.0[0] ^= 1), "wrong_context"),
@@ -208,8 +197,7 @@ fn a_ballot_that_was_opened_is_void() {
     let vote = sealed.cast(0, 1, &chosen[..1].iter().cloned().chain(says(1, &[0], 0).into_iter().skip(1)).collect::<Vec<_>>());
     sealed.chain.append(&[vote]).unwrap();
     for number in 1..=u32::from(MAX_CHALLENGES) {
-        let (ballot, opening) = sealed.prepare(0, 100 + number, &chosen).challenge();
-        let entry = Entry::challenge(Challenge { ballot, opening }, &key(0));
+        let entry = sealed.challenge(0, 100 + number, &chosen);
         let result = sealed.chain.append(&[entry]).map(|_| ());
         if number == u32::from(MAX_CHALLENGES) {
             assert_eq!(code(result), "too_many_challenges");
@@ -222,71 +210,50 @@ fn a_ballot_that_was_opened_is_void() {
 
 #[test]
 fn trustees_act_in_their_turn_and_for_themselves() {
-    let definition = ElectionDefinition { secrecy: Secrecy::Sealed(trustees(2, 3, 1)), ..questions() };
-    let mut sealed = SealedChain::ready(TestChain::new(4), &definition, 3).unwrap();
+    let mut sealed = ready(trustees(2, 3, 1), 3).unwrap();
     assert_eq!(code(sealed.advance(Phase::Scheduled)), "ceremony_unfinished");
-    let commit = |sealed: &SealedChain, index: u16| {
-        honest_message(sealed.sealed().ceremony(), &sealed.dealers[usize::from(index) - 1]).unwrap()
-    };
     // A step sent as another trustee, or as an unknown one.
-    let foreign = sealed.trustee(2, TrusteeStep::Ceremony(Box::new(commit(&sealed, 1))));
-    assert_eq!(code(sealed.chain.append(&[foreign])), "not_a_trustee");
+    assert_eq!(code(sealed.send(2, next_step(&sealed, 1))), "not_a_trustee");
     let outsider = key(77);
-    let act = TrusteeAct {
-        chain: sealed.chain.chain(),
-        election: sealed.id,
-        step: TrusteeStep::Ceremony(Box::new(commit(&sealed, 1))),
-        trustee: outsider.public(),
-    };
+    let act =
+        TrusteeAct { chain: sealed.chain.chain(), election: sealed.id, step: next_step(&sealed, 1), trustee: outsider.public() };
     assert_eq!(code(sealed.chain.append(&[Entry::trustee(act.clone(), &outsider)])), "not_a_trustee");
     assert!(VerifiedEntry::verify(Entry::trustee(act, &key(78)).to_bytes(), sealed.chain.chain()).is_err());
-    let mine = sealed.trustee(1, TrusteeStep::Ceremony(Box::new(commit(&sealed, 1))));
+    let mine = sealed.trustee(1, next_step(&sealed, 1));
     sealed.chain.append(std::slice::from_ref(&mine)).unwrap();
     assert_eq!(code(sealed.chain.append(&[mine])), "duplicate_ballot");
-    let second = sealed.trustee(2, TrusteeStep::Ceremony(Box::new(commit(&sealed, 2))));
-    sealed.chain.append(&[second]).unwrap();
+    sealed.send(2, next_step(&sealed, 2)).unwrap();
 
     // Trustee 3 is absent. The officer can exclude it, but at least two must remain.
-    let close = sealed.chain.act(sealed.id, Act::CloseCeremonyPhase);
-    sealed.chain.append(&[close]).unwrap();
+    sealed.act(Act::CloseCeremonyPhase).unwrap();
     assert_eq!(sealed.sealed().ceremony_phase(), CeremonyPhase::Reveal);
-    let close = sealed.chain.act(sealed.id, Act::CloseCeremonyPhase);
-    assert_eq!(code(sealed.chain.append(&[close])), "ceremony_too_few");
+    assert_eq!(code(sealed.act(Act::CloseCeremonyPhase)), "ceremony_too_few");
     // The reveal does not match the commitment.
-    let mut lie = commit(&sealed, 1).message;
+    let mut lie = honest_message(sealed.sealed().ceremony(), &sealed.dealers[0]).unwrap().message;
     if let Step::Reveal { coefficients, .. } = &mut lie.step {
         coefficients.swap(0, 1);
     }
-    let lie = sealed.trustee(1, TrusteeStep::Ceremony(Box::new(lie.sign(&trustee_key(1)))));
-    assert_eq!(code(sealed.chain.append(&[lie])), "ceremony_commitment");
+    assert_eq!(code(sealed.send(1, TrusteeStep::Ceremony(Box::new(lie.sign(&trustee_key(1)))))), "ceremony_commitment");
     sealed.carry_out_ceremony().unwrap();
     assert_eq!(sealed.sealed().ceremony_phase(), CeremonyPhase::Done);
-    let close = sealed.chain.act(sealed.id, Act::CloseCeremonyPhase);
-    assert_eq!(code(sealed.chain.append(&[close])), "wrong_phase");
-    let certified = sealed.chain.certification(sealed.id, (0..3).map(|n| (pseudonym(n), 1, n)));
-    sealed.chain.append(&[certified]).unwrap();
+    assert_eq!(code(sealed.act(Act::CloseCeremonyPhase)), "wrong_phase");
+    certify(&mut sealed, 0..3).unwrap();
     sealed.advance(Phase::Scheduled).unwrap();
     assert_ne!(sealed.election().ballot_context(), sealed.election().context());
     sealed.advance(Phase::Open).unwrap();
-    let ballots: Vec<_> = (0..3).map(|n| sealed.cast(n, 1, &says(0, &[0], 1))).collect();
-    sealed.chain.append(&ballots).unwrap();
+    cast_all(&mut sealed, vec![says(0, &[0], 1); 3]);
     assert_eq!(code(sealed.decrypt(1)), "wrong_phase");
     sealed.advance(Phase::Closed).unwrap();
-    let tally = sealed.chain.act(sealed.id, Act::Tally { report: voting_core::Digest([1; 32]) });
-    assert_eq!(code(sealed.chain.append(&[tally])), "not_decrypted");
+    assert_eq!(code(sealed.act(Act::Tally { report: voting_core::Digest([1; 32]) })), "not_decrypted");
     // A partial decryption of other sums, and one sent as another trustee.
     let mut part = sealed.part(1);
     part.aggregate.0[0] ^= 1;
-    let entry = sealed.trustee(1, TrusteeStep::Decrypt(part));
-    assert_eq!(code(sealed.chain.append(&[entry])), "sealed_decryption_sums");
-    let entry = sealed.trustee(2, TrusteeStep::Decrypt(sealed.part(1)));
-    assert_eq!(code(sealed.chain.append(&[entry])), "not_a_trustee");
+    assert_eq!(code(sealed.send(1, TrusteeStep::Decrypt(part))), "sealed_decryption_sums");
+    assert_eq!(code(sealed.send(2, TrusteeStep::Decrypt(sealed.part(1)))), "not_a_trustee");
     sealed.decrypt(1).unwrap();
     let mut again = sealed.part(1);
     again.contests[0][0].response = again.contests[0][1].response;
-    let entry = sealed.trustee(1, TrusteeStep::Decrypt(again));
-    let twice = sealed.chain.append(&[entry]).map(|_| ());
-    assert_eq!(twice, Err(Refusal::Part(PartialRefusal::Twice { trustee: 1 })));
+    assert_eq!(sealed.send(1, TrusteeStep::Decrypt(again)), Err(Refusal::Part(PartialRefusal::Twice { trustee: 1 })));
     sealed.decrypt(2).unwrap();
     assert_eq!(sealed.election().tally().unwrap().0[0].options, [3, 0, 0]);
     assert_eq!(code(sealed.decrypt(2)), "duplicate_ballot");
@@ -296,12 +263,8 @@ fn trustees_act_in_their_turn_and_for_themselves() {
 fn a_changed_definition_needs_a_new_ceremony() {
     let definition = ElectionDefinition { secrecy: Secrecy::Sealed(trustees(2, 2, 1)), ..questions() };
     let mut sealed = SealedChain::ready(TestChain::new(4), &definition, 3).unwrap();
-    let old = honest_message(sealed.sealed().ceremony(), &sealed.dealers[0]).unwrap();
-    let old = sealed.trustee(1, TrusteeStep::Ceremony(Box::new(old)));
-    for act in [Act::Define(definition), Act::Advance { to: Phase::Ready }] {
-        let entry = sealed.chain.act(sealed.id, act);
-        sealed.chain.append(&[entry]).unwrap();
-    }
+    let old = sealed.trustee(1, next_step(&sealed, 1));
+    record_acts(&mut sealed.chain, sealed.id, [Act::Define(definition), Act::Advance { to: Phase::Ready }]);
     // Messages of the first attempt are refused, even with the same definition.
     assert_eq!(code(sealed.chain.append(&[old])), "ceremony_other");
 }
@@ -336,46 +299,33 @@ fn definitions_that_cannot_be_sealed_say_why() {
 
 #[test]
 fn small_rolls_large_weights_and_few_ballots_are_refused() {
-    let definition = ElectionDefinition { secrecy: Secrecy::Sealed(trustees(1, 1, 3)), ..questions() };
-    assert_eq!(code(SealedChain::ready(TestChain::new(4), &definition, 2)), "roll_below_min_ballots");
-    let mut sealed = SealedChain::ready(TestChain::new(4), &definition, 3).unwrap();
-    let shrink = sealed.chain.act(sealed.id, Act::SetRoll { size: 2 });
-    assert_eq!(code(sealed.chain.append(&[shrink])), "roll_below_min_ballots");
+    assert_eq!(code(ready(trustees(1, 1, 3), 2)), "roll_below_min_ballots");
+    let mut sealed = ready(trustees(1, 1, 3), 3).unwrap();
+    assert_eq!(code(sealed.act(Act::SetRoll { size: 2 })), "roll_below_min_ballots");
     // With scores up to 3, the total weight is limited to a third of MAX_TOTAL.
     let heavy = sealed.chain.certification(sealed.id, [(pseudonym(0), MAX_TOTAL / 3 + 1, 0)].into_iter());
     assert_eq!(code(sealed.chain.append(&[heavy])), "sealed_weight");
     let allowed = sealed.chain.certification(sealed.id, [(pseudonym(0), MAX_TOTAL / 3 - 1, 0), (pseudonym(1), 1, 1)].into_iter());
     sealed.chain.append(&[allowed]).unwrap();
-    let more = sealed.chain.certification(sealed.id, [(pseudonym(2), 1, 2)].into_iter());
-    assert_eq!(code(sealed.chain.append(&[more])), "sealed_weight");
-    sealed.carry_out_ceremony().unwrap();
-    sealed.advance(Phase::Scheduled).unwrap();
-    sealed.advance(Phase::Open).unwrap();
-    let vote = sealed.cast(0, 1, &says(0, &[0], 3));
-    sealed.chain.append(&[vote]).unwrap();
+    assert_eq!(code(certify(&mut sealed, 2..3)), "sealed_weight");
+    let mut sealed = sealed.opened(0).unwrap(); // with no further voters
+    cast_all(&mut sealed, [says(0, &[0], 3)]);
     sealed.advance(Phase::Closed).unwrap();
     assert_eq!(code(sealed.decrypt(1)), "too_few_ballots");
 }
 
 #[test]
 fn a_frozen_roll_takes_nobody_in() {
-    let definition = ElectionDefinition { secrecy: Secrecy::Sealed(trustees(1, 1, 2)), ..questions() };
-    let mut sealed = SealedChain::ready(TestChain::new(4), &definition, 10).unwrap();
-    let act = |sealed: &mut SealedChain, act: Act| {
-        let entry = sealed.chain.act(sealed.id, act);
-        sealed.chain.append(&[entry]).map(|_| ())
-    };
-    assert_eq!(code(act(&mut sealed, Act::FreezeRoll)), "empty_roll");
-    let one = sealed.chain.certification(sealed.id, [(pseudonym(0), 1, 0)].into_iter());
-    sealed.chain.append(&[one]).unwrap();
-    assert_eq!(code(act(&mut sealed, Act::FreezeRoll)), "roll_below_min_ballots");
-    let more = sealed.chain.certification(sealed.id, (1..3).map(|n| (pseudonym(n), 1, n)));
-    sealed.chain.append(&[more]).unwrap();
-    act(&mut sealed, Act::FreezeRoll).unwrap();
+    let mut sealed = ready(trustees(1, 1, 2), 10).unwrap();
+    assert_eq!(code(sealed.act(Act::FreezeRoll)), "empty_roll");
+    certify(&mut sealed, 0..1).unwrap();
+    assert_eq!(code(sealed.act(Act::FreezeRoll)), "roll_below_min_ballots");
+    certify(&mut sealed, 1..3).unwrap();
+    sealed.act(Act::FreezeRoll).unwrap();
     let root = sealed.election().frozen_roll();
     assert_eq!((root, sealed.election().roll_size()), (Some(sealed.election().roll_root()), 3));
-    assert_eq!(code(act(&mut sealed, Act::FreezeRoll)), "roll_frozen");
-    assert_eq!(code(act(&mut sealed, Act::SetRoll { size: 10 })), "roll_frozen");
+    assert_eq!(code(sealed.act(Act::FreezeRoll)), "roll_frozen");
+    assert_eq!(code(sealed.act(Act::SetRoll { size: 10 })), "roll_frozen");
     let late = sealed.chain.certification(sealed.id, [(pseudonym(3), 1, 3)].into_iter());
     assert_eq!(code(sealed.chain.append(std::slice::from_ref(&late))), "roll_frozen");
     sealed.carry_out_ceremony().unwrap();
@@ -383,24 +333,19 @@ fn a_frozen_roll_takes_nobody_in() {
     assert_eq!(Some(sealed.sealed().seal().unwrap().election().roll_root), root, "ballots are bound to the whole roll");
     sealed.advance(Phase::Open).unwrap();
     assert_eq!(code(sealed.chain.append(&[late])), "roll_frozen");
-    assert_eq!(code(act(&mut sealed, Act::FreezeRoll)), "wrong_phase");
-    let ballots: Vec<_> = (0..2).map(|n| sealed.cast(n, 1, &says(0, &[], 1))).collect();
-    sealed.chain.append(&ballots).unwrap();
+    assert_eq!(code(sealed.act(Act::FreezeRoll)), "wrong_phase");
+    cast_all(&mut sealed, vec![says(0, &[], 1); 2]);
     assert!(verify(export(&sealed.chain, sealed.id).as_slice(), &Options::default()).holds());
 }
 
 #[test]
 fn weights_count_under_encryption() {
-    let definition = ElectionDefinition { secrecy: Secrecy::Sealed(trustees(1, 1, 1)), ..questions() };
-    let mut sealed = SealedChain::ready(TestChain::new(4), &definition, 3).unwrap();
+    let mut sealed = ready(trustees(1, 1, 1), 3).unwrap();
     let weights = [5, 70, 900_000];
     let voters = sealed.chain.certification(sealed.id, (0..3).map(|n| (pseudonym(n), weights[n as usize], n)));
     sealed.chain.append(&[voters]).unwrap();
-    sealed.carry_out_ceremony().unwrap();
-    sealed.advance(Phase::Scheduled).unwrap();
-    sealed.advance(Phase::Open).unwrap();
-    let ballots: Vec<_> = (0..3).map(|n| sealed.cast(n, 1, &says((n % 2) as u16, &[], n as u16))).collect();
-    sealed.chain.append(&ballots).unwrap();
+    let mut sealed = sealed.opened(0).unwrap(); // with no further voters
+    cast_all(&mut sealed, (0..3).map(|n| says(n % 2, &[], n)));
     let changed = sealed.cast(1, 2, &says(2, &[0, 1], 3));
     sealed.chain.append(&[changed]).unwrap();
     sealed.advance(Phase::Closed).unwrap();
@@ -448,8 +393,7 @@ fn a_bundle_with_a_lie_about_sealed_ballots_names_the_check() {
             lie(&mut entries);
             chain.append_unchecked(&entries);
         }
-        let bytes = export(&chain, sealed.id);
-        verify(bytes.as_slice(), &Options::default()).failure.map(|failure| failure.check)
+        failed(&export(&chain, sealed.id))
     };
     let cast = |change: fn(&mut Ballot)| {
         move |entries: &mut Vec<Entry>| {
@@ -465,16 +409,10 @@ fn a_bundle_with_a_lie_about_sealed_ballots_names_the_check() {
         }
     };
     let limit = |ballot: &mut Ballot| {
-        if let Selection::Sealed(selection) = &mut ballot.selections[0] {
-            let branches = &mut selection.limit.as_mut().unwrap().branches;
-            branches[0].response = branches[0].challenge;
-        }
+        let branches = &mut ballot.contest_mut(0).limit.as_mut().unwrap().branches;
+        branches[0].response = branches[0].challenge;
     };
-    let range = |ballot: &mut Ballot| {
-        if let Selection::Sealed(selection) = &mut ballot.selections[0] {
-            selection.options.swap(0, 1);
-        }
-    };
+    let range = |ballot: &mut Ballot| ballot.contest_mut(0).options.swap(0, 1);
     assert_eq!(failure(&cast(limit)), Some(Check::Limits));
     assert_eq!(failure(&cast(range)), Some(Check::Ranges));
     let decrypts = |entries: &mut Vec<Entry>| {

@@ -6,16 +6,17 @@ use std::time::Duration;
 
 use voting_core::ballot::Selection;
 use voting_core::election::{ElectionDefinition, Phase, RevoteRule, Secrecy};
-use voting_core::entry::{Act, Challenge, Entry, OfficerAct, TrusteeAct, TrusteeStep, VerifiedEntry};
+use voting_core::entry::{Act, Challenge, Entry, TrusteeAct, TrusteeStep, VerifiedEntry};
 use voting_core::ids::{Digest, View};
 use voting_core::sealed::ceremony::{CeremonyPhase, CeremonyRefusal, Step};
 use voting_core::sealed::{BallotRefusal, DecryptionError, MAX_TOTAL, OpeningError, PartialRefusal};
 use voting_core::state::{BlockContext, MAX_CHALLENGES, Refusal};
 use voting_core::testing::chain::pseudonym;
-use voting_core::testing::sealed::{SealedChain, honest_message, trustee_key, trustees};
+use voting_core::testing::sealed::{SealedChain, trustee_key, trustees};
 use voting_core::testing::{TestChain, definition, key};
 
 use crate::common::REFUSED_IN_SEALED_ELECTIONS;
+use crate::common::elections::{cast_all, certify, copy_of, drafted, next_step};
 
 fn question() -> ElectionDefinition {
     ElectionDefinition { revote: RevoteRule::LastCounts, ..definition(7, &["Ada", "Bob"]) }
@@ -43,16 +44,9 @@ fn open() -> SealedChain {
 /// A closed election with three ballots.
 fn closed() -> SealedChain {
     let mut sealed = open();
-    let ballots: Vec<_> = (0..3).map(|voter| sealed.cast(voter, 1, &ada())).collect();
-    sealed.chain.append(&ballots).unwrap();
+    cast_all(&mut sealed, vec![ada().to_vec(); 3]);
     sealed.advance(Phase::Closed).unwrap();
     sealed
-}
-
-/// An honest trustee's next step.
-fn says(sealed: &SealedChain, index: u16) -> TrusteeStep {
-    let message = honest_message(sealed.sealed().ceremony(), &sealed.dealers[usize::from(index) - 1]).unwrap();
-    TrusteeStep::Ceremony(Box::new(message))
 }
 
 fn challenge(sealed: &SealedChain, voter: u64, sequence: u32) -> Challenge {
@@ -79,6 +73,21 @@ fn refused(sealed: &SealedChain, entry: &Entry) -> Refusal {
     refusal
 }
 
+#[track_caller]
+fn refused_act(sealed: &SealedChain, act: Act) -> Refusal {
+    refused(sealed, &sealed.chain.act(sealed.id, act))
+}
+
+/// Lets honest trustees take the ceremony to a phase.
+fn ceremony_at(phase: CeremonyPhase) -> SealedChain {
+    let mut sealed = ready();
+    while sealed.sealed().ceremony_phase() != phase {
+        let index = *sealed.sealed().ceremony().missing().first().unwrap();
+        sealed.send(index, next_step(&sealed, index)).unwrap();
+    }
+    sealed
+}
+
 struct Case {
     variant: &'static str,
     code: &'static str,
@@ -100,21 +109,12 @@ macro_rules! case {
 }
 
 fn in_an_open_election(phase: Phase, entry: impl FnOnce(&TestChain) -> Entry) -> Refusal {
-    let mut chain = TestChain::new(4);
-    let id = question().id;
-    for act in [Act::Define(question()), Act::SetRoll { size: 3 }] {
-        let entry = chain.act(id, act);
-        chain.append(&[entry]).unwrap();
+    let mut election = drafted(TestChain::new(4), question().into(), 3);
+    certify(&mut election, 0..1).unwrap();
+    while election.election().phase() != phase {
+        election.advance(election.election().phase().next().unwrap()).unwrap();
     }
-    let voters = chain.certification(id, std::iter::once((pseudonym(0), 1, 0)));
-    chain.append(&[voters]).unwrap();
-    while chain.state.election(id).unwrap().phase() != phase {
-        let to = chain.state.election(id).unwrap().phase().next().unwrap();
-        let entry = chain.act(id, Act::Advance { to });
-        chain.append(&[entry]).unwrap();
-    }
-    let entry = entry(&chain);
-    refused(&SealedChain { chain, id, dealers: Vec::new() }, &entry)
+    refused(&election, &entry(&election.chain))
 }
 
 fn cases() -> Vec<Case> {
@@ -124,22 +124,22 @@ fn cases() -> Vec<Case> {
         }),
         case!(Refusal::NotSealed, "not_sealed", permanent: false, || {
             in_an_open_election(Phase::Ready, |chain| {
-                let (key, step) = (trustee_key(1), says(&ready(), 1));
+                let (key, step) = (trustee_key(1), next_step(&ready(), 1));
                 let act = TrusteeAct { chain: chain.chain(), election: question().id, step, trustee: key.public() };
                 Entry::trustee(act, &key)
             })
         }),
         case!(Refusal::NotSealed, "not_sealed", permanent: false, || {
-            in_an_open_election(Phase::Open, |_| Entry::challenge(challenge(&open(), 0, 1), &key(0)))
+            in_an_open_election(Phase::Open, |_| open().challenge(0, 1, &ada()))
         }),
         // Signed by another trustee. A later definition could make this valid.
         case!(Refusal::NotATrustee { .. }, "not_a_trustee", permanent: false, || {
             let sealed = ready();
-            refused(&sealed, &sealed.trustee(4, says(&sealed, 1)))
+            refused(&sealed, &sealed.trustee(4, next_step(&sealed, 1)))
         }),
         case!(Refusal::NotATrustee { .. }, "not_a_trustee", permanent: false, || {
             let sealed = ready();
-            refused(&sealed, &sealed.trustee(2, says(&sealed, 1)))
+            refused(&sealed, &sealed.trustee(2, next_step(&sealed, 1)))
         }),
         case!(Refusal::NotATrustee { .. }, "not_a_trustee", permanent: false, || {
             let sealed = closed();
@@ -147,13 +147,12 @@ fn cases() -> Vec<Case> {
         }),
         case!(Refusal::Ceremony(CeremonyRefusal::OtherCeremony), "ceremony_other", permanent: false, || {
             let (sealed, other) = (ready(), ready_with(1, 1));
-            refused(&sealed, &sealed.trustee(1, says(&other, 1)))
+            refused(&sealed, &sealed.trustee(1, next_step(&other, 1)))
         }),
         case!(Refusal::Ceremony(CeremonyRefusal::Twice { trustee: 1 }), "ceremony_twice", permanent: true, || {
             let mut sealed = ready();
-            let said = says(&sealed, 1);
-            let entry = sealed.trustee(1, said.clone());
-            sealed.chain.append(&[entry]).unwrap();
+            let said = next_step(&sealed, 1);
+            sealed.send(1, said.clone()).unwrap();
             // Use a different commitment: the identical entry is already recorded.
             let TrusteeStep::Ceremony(message) = said else { panic!("a step of the ceremony") };
             let mut other = message.message;
@@ -162,35 +161,21 @@ fn cases() -> Vec<Case> {
             refused(&sealed, &sealed.trustee(1, other))
         }),
         case!(Refusal::Ceremony(CeremonyRefusal::Phase { trustee: 1, phase: CeremonyPhase::Commit }), "ceremony_phase", permanent: false, || {
-            let (sealed, mut ahead) = (ready(), ready());
-            while ahead.sealed().ceremony_phase() == CeremonyPhase::Commit {
-                let index = *ahead.sealed().ceremony().missing().first().unwrap();
-                let entry = ahead.trustee(index, says(&ahead, index));
-                ahead.chain.append(&[entry]).unwrap();
-            }
-            refused(&sealed, &sealed.trustee(1, says(&ahead, 1)))
+            let sealed = ready();
+            refused(&sealed, &sealed.trustee(1, next_step(&ceremony_at(CeremonyPhase::Reveal), 1)))
         }),
         case!(Refusal::Ceremony(CeremonyRefusal::TooFew { left: 0, needed: 2 }), "ceremony_too_few", permanent: false, || {
-            let sealed = ready();
-            refused(&sealed, &sealed.chain.act(sealed.id, Act::CloseCeremonyPhase))
+            refused_act(&ready(), Act::CloseCeremonyPhase)
         }),
         // Nobody can be excluded at the end: each dealer has contributed to the key.
         case!(Refusal::Ceremony(CeremonyRefusal::Unsigned { .. }), "ceremony_unsigned", permanent: true, || {
-            let mut sealed = ready();
-            while sealed.sealed().ceremony_phase() != CeremonyPhase::Sign {
-                let index = *sealed.sealed().ceremony().missing().first().unwrap();
-                let entry = sealed.trustee(index, says(&sealed, index));
-                sealed.chain.append(&[entry]).unwrap();
-            }
-            refused(&sealed, &sealed.chain.act(sealed.id, Act::CloseCeremonyPhase))
+            refused_act(&ceremony_at(CeremonyPhase::Sign), Act::CloseCeremonyPhase)
         }),
         case!(Refusal::CeremonyUnfinished { phase: CeremonyPhase::Commit, .. }, "ceremony_unfinished", permanent: false, || {
-            let sealed = ready();
-            refused(&sealed, &sealed.chain.act(sealed.id, Act::Advance { to: Phase::Scheduled }))
+            refused_act(&ready(), Act::Advance { to: Phase::Scheduled })
         }),
         case!(Refusal::RollBelowMinBallots { roll: 2, min: 3 }, "roll_below_min_ballots", permanent: false, || {
-            let sealed = ready_with(2, 3);
-            refused(&sealed, &sealed.chain.act(sealed.id, Act::SetRoll { size: 2 }))
+            refused_act(&ready_with(2, 3), Act::SetRoll { size: 2 })
         }),
         case!(Refusal::RollBelowMinBallots { roll: 3, min: 4 }, "roll_below_min_ballots", permanent: false, || {
             let secrecy = Secrecy::Sealed(trustees(2, 3, 4));
@@ -203,8 +188,7 @@ fn cases() -> Vec<Case> {
         }),
         // The roll's declared weight is refused before any voter is certified.
         case!(Refusal::SealedWeight { .. }, "sealed_weight", permanent: false, || {
-            let sealed = ready();
-            refused(&sealed, &sealed.chain.act(sealed.id, Act::WeighRoll { size: 5, weight: MAX_TOTAL + 1 }))
+            refused_act(&ready(), Act::WeighRoll { size: 5, weight: MAX_TOTAL + 1 })
         }),
         case!(Refusal::Sealed(BallotRefusal::Open { contest: 0 }), "sealed_open", permanent: true, || {
             let sealed = open();
@@ -226,9 +210,8 @@ fn cases() -> Vec<Case> {
         }),
         case!(Refusal::CiphertextSeen { .. }, "ciphertext_seen", permanent: true, || {
             let mut sealed = open();
-            let entry = sealed.cast(0, 1, &ada());
-            sealed.chain.append(&[entry]).unwrap();
-            refused(&sealed, &Entry::challenge(challenge(&sealed, 0, 1), &key(0)))
+            cast_all(&mut sealed, [ada().to_vec()]);
+            refused(&sealed, &sealed.challenge(0, 1, &ada()))
         }),
         case!(Refusal::Opening(OpeningError::Ciphertext { contest: 0, option: 0 }), "sealed_opening", permanent: true, || {
             let sealed = open();
@@ -244,11 +227,11 @@ fn cases() -> Vec<Case> {
         }),
         case!(Refusal::TooManyChallenges, "too_many_challenges", permanent: true, || {
             let mut sealed = open();
-            let all: Vec<_> = (1..=u32::from(MAX_CHALLENGES)).map(|n| Entry::challenge(challenge(&sealed, 0, n), &key(0))).collect();
+            let all: Vec<_> = (1..=u32::from(MAX_CHALLENGES)).map(|n| sealed.challenge(0, n, &ada())).collect();
             sealed.chain.append(&all).unwrap();
-            let other = Entry::challenge(challenge(&sealed, 1, 1), &key(1));
+            let other = sealed.challenge(1, 1, &ada());
             sealed.chain.append(&[other]).unwrap();
-            refused(&sealed, &Entry::challenge(challenge(&sealed, 0, 99), &key(0)))
+            refused(&sealed, &sealed.challenge(0, 99, &ada()))
         }),
         case!(Refusal::Part(PartialRefusal::OtherSums { trustee: 1 }), "sealed_decryption_sums", permanent: true, || {
             let sealed = closed();
@@ -260,31 +243,18 @@ fn cases() -> Vec<Case> {
             let mut sealed = ready();
             // Trustee 3 is absent from the ceremony.
             for index in [1, 2] {
-                let entry = sealed.trustee(index, says(&sealed, index));
-                sealed.chain.append(&[entry]).unwrap();
+                sealed.send(index, next_step(&sealed, index)).unwrap();
             }
-            let close = sealed.chain.act(sealed.id, Act::CloseCeremonyPhase);
-            sealed.chain.append(&[close]).unwrap();
-            sealed.carry_out_ceremony().unwrap();
-            let voter = sealed.chain.certification(sealed.id, std::iter::once((pseudonym(0), 1, 0)));
-            sealed.chain.append(&[voter]).unwrap();
-            sealed.advance(Phase::Scheduled).unwrap();
-            sealed.advance(Phase::Open).unwrap();
-            let ballot = sealed.cast(0, 1, &ada());
-            sealed.chain.append(&[ballot]).unwrap();
+            sealed.act(Act::CloseCeremonyPhase).unwrap();
+            let mut sealed = sealed.opened(1).unwrap();
+            cast_all(&mut sealed, [ada().to_vec()]);
             sealed.advance(Phase::Closed).unwrap();
             let part = voting_core::sealed::PartialDecryption { trustee: 3, ..sealed.part(1) };
             refused(&sealed, &sealed.trustee(3, TrusteeStep::Decrypt(part)))
         }),
         case!(Refusal::Decryption(DecryptionError::GroupSize { ballots: 2, min: 3 }), "too_few_ballots", permanent: true, || {
-            let mut sealed = ready_with(2, 3);
-            sealed.carry_out_ceremony().unwrap();
-            let voters = sealed.chain.certification(sealed.id, (0..3).map(|n| (pseudonym(n), 1, n)));
-            sealed.chain.append(&[voters]).unwrap();
-            sealed.advance(Phase::Scheduled).unwrap();
-            sealed.advance(Phase::Open).unwrap();
-            let ballots: Vec<_> = (0..2).map(|voter| sealed.cast(voter, 1, &ada())).collect();
-            sealed.chain.append(&ballots).unwrap();
+            let mut sealed = ready_with(2, 3).opened(3).unwrap();
+            cast_all(&mut sealed, vec![ada().to_vec(); 2]);
             sealed.advance(Phase::Closed).unwrap();
             refused(&sealed, &sealed.trustee(1, TrusteeStep::Decrypt(sealed.part(1))))
         }),
@@ -297,7 +267,7 @@ fn cases() -> Vec<Case> {
         case!(Refusal::NotDecrypted { valid: 1, needed: 2 }, "not_decrypted", permanent: false, || {
             let mut sealed = closed();
             sealed.decrypt(3).unwrap();
-            refused(&sealed, &sealed.chain.act(sealed.id, Act::Tally { report: Digest([1; 32]) }))
+            refused_act(&sealed, Act::Tally { report: Digest([1; 32]) })
         }),
     ]
 }
@@ -340,7 +310,7 @@ fn what_only_came_too_early_is_accepted_later() {
     // The officer ends a phase before the trustees' commitments have arrived.
     let mut sealed = ready();
     let close = sealed.chain.act(sealed.id, Act::CloseCeremonyPhase);
-    let commits = [1, 2].map(|index| sealed.trustee(index, says(&sealed, index)));
+    let commits = [1, 2].map(|index| sealed.trustee(index, next_step(&sealed, index)));
     accepted_after(&mut sealed, close, "ceremony_too_few", &commits);
     assert_eq!(sealed.sealed().ceremony_phase(), CeremonyPhase::Reveal);
 
@@ -349,18 +319,12 @@ fn what_only_came_too_early_is_accepted_later() {
     let mut next = trustees(2, 3, 1);
     next.trustees.reverse();
     let next = ElectionDefinition { secrecy: Secrecy::Sealed(next), ..question() };
-    let redefined = {
-        let acts = [Act::Define(next), Act::Advance { to: Phase::Ready }];
-        let sequence = sealed.election().acts().len() as u32;
-        let (chain, officer) = (sealed.chain.chain(), sealed.chain.officer.clone());
-        let act = |(act, at): (Act, u32)| {
-            let sequence = sequence + at;
-            Entry::act(OfficerAct { chain, election: sealed.id, sequence, act, officer: officer.public() }, &officer)
-        };
-        acts.into_iter().zip(1..).map(act).collect::<Vec<_>>()
-    };
-    let mut ahead = SealedChain { chain: sealed.chain.clone(), id: sealed.id, dealers: Vec::new() };
-    redefined.iter().for_each(|entry| drop(ahead.chain.append(std::slice::from_ref(entry)).unwrap().clone()));
+    let mut ahead = copy_of(&sealed);
+    let redefined = [Act::Define(next), Act::Advance { to: Phase::Ready }].map(|act| {
+        let entry = ahead.chain.act(ahead.id, act);
+        ahead.chain.append(std::slice::from_ref(&entry)).unwrap();
+        entry
+    });
     let setup = ahead.sealed().ceremony().record().setup;
     let dealer = voting_core::sealed::ceremony::Dealer::new(&setup, trustee_key(3), [5; 32]).unwrap();
     assert_eq!(dealer.index(), 1);

@@ -13,7 +13,6 @@
 //! To change the format deliberately, regenerate the file:
 //! `VOTING_BLESS=1 cargo test -p voting-core-tests sealed_vectors::`.
 
-use std::path::PathBuf;
 use std::sync::OnceLock;
 
 use curve25519_dalek::scalar::Scalar as Exponent;
@@ -34,11 +33,14 @@ use voting_core::sealed::{
     Aggregate, BallotOpening, PartialDecryption, Point, SUITE, SealVerifier, SealedContest, SealedElection, SealedHash, Sealer,
     ShareOfKey, combine, proof_hash,
 };
-use voting_core::testing::sealed::{SealedChain, TestSeal, complete_ceremony, dealers, honest_message, trustee_key, trustees};
+use voting_core::testing::sealed::{SealedChain, TestSeal, complete_ceremony, dealers, trustee_key, trustees};
 use voting_core::testing::{Draws, Numbers, TestChain, definition, key};
 
+use crate::common::elections::record_acts;
 use crate::common::pinned::{is_blessing, to_file, unhex, vector_path};
-use crate::common::sealed::{Contests as _, RangeStatement, decode, encode, exponent, hash, scalar};
+use crate::common::sealed::{Contests as _, RangeStatement, add, hash, scalar, shift};
+use crate::sealed_ceremony::until;
+use crate::vectors::{grouped, specification};
 
 /// The election of all ballots here.
 const ID: ElectionId = ElectionId([6; 16]);
@@ -200,10 +202,7 @@ fn ceremonies() -> Vec<Value> {
         shares[0].sealed[3] ^= 1;
     }
     troubled.apply(&bad.sign(&trustee_key(1))).unwrap();
-    while troubled.phase() != CeremonyPhase::Done {
-        let next = dealers.iter().find(|dealer| troubled.missing().contains(&dealer.index())).unwrap();
-        troubled.apply(&honest_message(&troubled, next).unwrap()).unwrap();
-    }
+    until(CeremonyPhase::Done, &mut troubled, &dealers);
 
     let setup = plain.record().setup;
     let of_keys: Vec<_> = (1..=3).map(|index| Dealer::of_key(&setup, trustee_key(index)).unwrap()).collect();
@@ -266,7 +265,6 @@ fn invalid() -> Vec<Value> {
     let shapes = [marks(2, 1, 1, true), scores(1, 5, false)];
     let chosen = [Selection::Marks(vec![0]), Selection::Scores(vec![(0, 3)])];
     let (good, _) = seal.sealer().seal(key(1).public(), 1, &chosen, &mut Draws::new("invalid")).unwrap().challenge();
-    let next = |point: &Point| encode(&(decode(point) + curve25519_dalek::constants::RISTRETTO_BASEPOINT_POINT));
     let place = RangeStatement {
         key: &seal.election.key,
         ballot: proof_hash(&seal.hash(), &good.voter, good.sequence),
@@ -276,7 +274,6 @@ fn invalid() -> Vec<Value> {
     };
     let scored = RangeStatement { contest: 1, option: 0, high: 5, ..place };
     let draws = || Draws::new("forger");
-    let plus = |value: &mut voting_core::sealed::Scalar| *value = scalar(&(exponent(value) + Exponent::ONE));
     let changes: Vec<(&str, Change<'_>, &str)> = vec![
         ("another context", Box::new(|b| b.context.0[0] ^= 1), "sealed_election"),
         ("the context of open ballots", Box::new(|b| b.context = seal.election.context), "sealed_election"),
@@ -296,43 +293,23 @@ fn invalid() -> Vec<Value> {
         ("α is negative", Box::new(|b| b.contest_mut(0).options[0].ciphertext.alpha = Point([1; 32])), "sealed_point"),
         ("β is not below p", Box::new(|b| b.contest_mut(0).options[0].ciphertext.beta = Point([0xff; 32])), "sealed_point"),
         ("a is no point", Box::new(|b| b.contest_mut(1).options[0].range.branches[5].a = Point([1; 32])), "sealed_point"),
+        ("α is another", Box::new(|b| shift(&mut b.contest_mut(0).options[0].ciphertext.alpha)), "sealed_range"),
+        ("β is one more", Box::new(|b| shift(&mut b.contest_mut(0).options[0].ciphertext.beta)), "sealed_range"),
+        ("a is another", Box::new(|b| shift(&mut b.contest_mut(1).options[0].range.branches[3].a)), "sealed_range"),
+        ("b is another", Box::new(|b| shift(&mut b.contest_mut(1).options[0].range.branches[3].b)), "sealed_range"),
         (
-            "α is another",
-            Box::new(|b| {
-                let c = &mut b.contest_mut(0).options[0].ciphertext;
-                c.alpha = next(&c.alpha);
-            }),
+            "c is another",
+            Box::new(|b| add(&mut b.contest_mut(0).options[2].range.branches[1].challenge, Exponent::ONE)),
             "sealed_range",
         ),
         (
-            "β is one more",
-            Box::new(|b| {
-                let c = &mut b.contest_mut(0).options[0].ciphertext;
-                c.beta = next(&c.beta);
-            }),
+            "v is another",
+            Box::new(|b| add(&mut b.contest_mut(0).options[2].range.branches[1].response, Exponent::ONE)),
             "sealed_range",
         ),
-        (
-            "a is another",
-            Box::new(|b| {
-                let x = &mut b.contest_mut(1).options[0].range.branches[3];
-                x.a = next(&x.a);
-            }),
-            "sealed_range",
-        ),
-        (
-            "b is another",
-            Box::new(|b| {
-                let x = &mut b.contest_mut(1).options[0].range.branches[3];
-                x.b = next(&x.b);
-            }),
-            "sealed_range",
-        ),
-        ("c is another", Box::new(|b| plus(&mut b.contest_mut(0).options[2].range.branches[1].challenge)), "sealed_range"),
-        ("v is another", Box::new(|b| plus(&mut b.contest_mut(0).options[2].range.branches[1].response)), "sealed_range"),
         (
             "v of the limit is another",
-            Box::new(|b| plus(&mut b.contest_mut(0).limit.as_mut().unwrap().branches[0].response)),
+            Box::new(|b| add(&mut b.contest_mut(0).limit.as_mut().unwrap().branches[0].response, Exponent::ONE)),
             "sealed_limit",
         ),
         ("two marks", Box::new(|b| b.contest_mut(0).options[1] = place.prove(1, &mut draws())), "sealed_limit"),
@@ -393,8 +370,7 @@ fn election_proof() -> Value {
     let mut sealed = SealedChain::open(&election, 2, 3, 3).unwrap();
     // Add a second election, so that the Merkle path is not empty.
     let other = definition(9, &["Cyd"]);
-    let entry = sealed.chain.act(other.id, Act::Define(other.clone()));
-    sealed.chain.append(&[entry]).unwrap();
+    record_acts(&mut sealed.chain, other.id, [Act::Define(other.clone())]);
     let (chain, seal) = (&sealed.chain, sealed.sealed().seal().unwrap());
     let proof = ElectionProof::build(chain.blocks.last().unwrap(), &chain.state, sealed.id).unwrap();
     proof.verify(&chain.epochs()).unwrap();
@@ -544,11 +520,9 @@ fn the_committed_vectors_are_judged_as_they_say() {
 
 #[test]
 fn the_specification_lists_every_type() {
-    let text = std::fs::read_to_string(PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../docs/SPEC.md")).unwrap();
+    let text = specification();
     let listed = |tag: &str, max: usize| {
-        let digits = max.to_string();
-        let groups: Vec<&str> = digits.as_bytes().rchunks(3).rev().map(|group| std::str::from_utf8(group).unwrap()).collect();
-        let max = groups.join(" ");
+        let max = grouped(max);
         let row = |line: &str| line.starts_with(&format!("| `{tag}` |")) && line.ends_with(&format!("| {max} |"));
         assert!(text.lines().any(row), "{tag} of at most {max} bytes");
     };

@@ -25,13 +25,13 @@ use voting_core::ranking::Ranking;
 use voting_core::sealed::{MAX_TRUSTEES, SealedSelection};
 use voting_core::state::{ApplyError, BlockContext, EntryEffect, MAX_ELECTIONS, Position, Refusal};
 use voting_core::tally::TallyError;
-use voting_core::testing::chain::pseudonym;
+use voting_core::testing::chain::{authority_key, pseudonym};
 use voting_core::testing::sealed::trustees;
 use voting_core::testing::{TestChain, definition, key};
 use voting_core::time::Timestamp;
 
 use crate::common;
-use crate::common::{Ledger, REFUSED_IN_SEALED_ELECTIONS, authority, certified, marks};
+use crate::common::{Ledger, REFUSED_IN_SEALED_ELECTIONS, certified, election, id, marks};
 
 /// A test case for one refusal.
 struct Case {
@@ -58,14 +58,6 @@ macro_rules! case {
     (@pattern $variant:ident ($($inner:tt)*)) => { Refusal::$variant($($inner)*) };
 }
 
-fn election() -> ElectionDefinition {
-    definition(1, &["Ada", "Bob", "Cyd"])
-}
-
-fn id() -> ElectionId {
-    election().id
-}
-
 /// Returns the test election with another count method and that method's default limits.
 fn counted_by(method: CountMethodId) -> ElectionDefinition {
     with_contest(|contest| *contest = Contest::new("Which?", method, ["Ada", "Bob", "Cyd"]))
@@ -86,6 +78,12 @@ fn bring(ledger: &mut Ledger, election: &ElectionDefinition, phase: Phase) {
 fn open_and_cast(ledger: &mut Ledger, election: &ElectionDefinition, selections: &[Selection]) -> Entry {
     bring(ledger, election, Phase::Open);
     ledger.cast(election, 0, 1, selections)
+}
+
+/// Takes the election to `phase`, and returns the officer's next act.
+fn act_in(ledger: &mut Ledger, phase: Phase, act: Act) -> Entry {
+    bring(ledger, &election(), phase);
+    ledger.act(id(), act)
 }
 
 fn certify_one(ledger: &mut Ledger, voter: CertifiedVoter) -> Entry {
@@ -112,7 +110,7 @@ fn define(ledger: &Ledger, definition: ElectionDefinition) -> Entry {
 fn add_chain(ledger: &Ledger, number: u16, epoch: u32) -> Entry {
     let epoch = Epoch { number: epoch, ..ledger.genesis.epoch.clone() };
     let mut change = ApprovedChange::new(EpochChange { chain: ledger.genesis.chain_id(PartitionId(number)), epoch });
-    change.approve(&authority(0));
+    change.approve(&authority_key(0));
     Entry::Change(change)
 }
 
@@ -168,16 +166,13 @@ fn cases() -> Vec<Case> {
             l.act(id(), Act::SetRoll { size: 0 })
         }),
         case!(RollBelowCertified {}, "roll_below_certified", permanent: true, |l| {
-            bring(l, &election(), Phase::Scheduled);
-            l.act(id(), Act::SetRoll { size: 1 })
+            act_in(l, Phase::Scheduled, Act::SetRoll { size: 1 })
         }),
         case!(RollBelowWeight {}, "roll_below_weight", permanent: true, |l| {
-            bring(l, &election(), Phase::Scheduled);
-            l.act(id(), Act::WeighRoll { size: 4, weight: 3 })
+            act_in(l, Phase::Scheduled, Act::WeighRoll { size: 4, weight: 3 })
         }),
         case!(ExtensionWeight {}, "extension_weight", permanent: true, |l| {
-            bring(l, &election(), Phase::Open);
-            l.act(id(), Act::ExtendRoll { voters: 2, weight: 1, reason: "Forgotten".to_owned() })
+            act_in(l, Phase::Open, Act::ExtendRoll { voters: 2, weight: 1, reason: "Forgotten".to_owned() })
         }),
         case!(UnknownOption { contest: 0, option: 3 }, "unknown_option", permanent: true, |l| {
             bring(l, &election(), Phase::Open);
@@ -206,8 +201,7 @@ fn cases() -> Vec<Case> {
             withdraw(l, 0, 1)
         }),
         case!(Reason(_), "invalid_reason", permanent: true, |l| {
-            bring(l, &election(), Phase::Open);
-            l.act(id(), Act::Withdraw { contest: 0, option: 0, reason: "Ada\nhas died".to_owned() })
+            act_in(l, Phase::Open, Act::Withdraw { contest: 0, option: 0, reason: "Ada\nhas died".to_owned() })
         }),
         case!(Phase {}, "wrong_phase", permanent: false, |l| {
             bring(l, &election(), Phase::Ready);
@@ -218,8 +212,7 @@ fn cases() -> Vec<Case> {
             withdraw(l, 0, 0)
         }),
         case!(CloseNotLater {}, "close_not_later", permanent: true, |l| {
-            bring(l, &election(), Phase::Open);
-            l.act(id(), Act::Prolong { until: election().closes_at })
+            act_in(l, Phase::Open, Act::Prolong { until: election().closes_at })
         }),
         case!(ClosePassed {}, "close_passed", permanent: true, |l| {
             let opens_at = TestChain::FOUNDED;
@@ -277,17 +270,10 @@ fn cases() -> Vec<Case> {
             l.bring(&election(), Phase::Ready, 4, 0).expect("ready");
             l.act(id(), Act::FreezeRoll)
         }),
-        case!(Report {}, "wrong_report", permanent: true, |l| {
-            bring(l, &election(), Phase::Closed);
-            l.act(id(), Act::Tally { report: Digest::ZERO })
-        }),
+        case!(Report {}, "wrong_report", permanent: true, |l| act_in(l, Phase::Closed, Act::Tally { report: Digest::ZERO })),
+        case!(Reason(_), "invalid_reason", permanent: true, |l| act_in(l, Phase::Open, Act::Cancel { reason: " ".to_owned() })),
         case!(Reason(_), "invalid_reason", permanent: true, |l| {
-            bring(l, &election(), Phase::Open);
-            l.act(id(), Act::Cancel { reason: " ".to_owned() })
-        }),
-        case!(Reason(_), "invalid_reason", permanent: true, |l| {
-            bring(l, &election(), Phase::Open);
-            l.act(id(), Act::Cancel { reason: "x".repeat(MAX_REASON_BYTES + 1) })
+            act_in(l, Phase::Open, Act::Cancel { reason: "x".repeat(MAX_REASON_BYTES + 1) })
         }),
         case!(NotTheRegistrar {}, "not_the_registrar", permanent: false, |l| {
             bring(l, &election(), Phase::Open);
@@ -447,18 +433,18 @@ fn cases() -> Vec<Case> {
         }),
         case!(PreferenceTerm { actual: 1, expected: 2 }, "preference_term", permanent: true, |l| {
             *l = Ledger::elected();
-            l.apply(l.wish(&authority(0), 1, 10)).expect("the first");
-            l.wish(&authority(1), 1, 10)
+            l.apply(l.wish(&authority_key(0), 1, 10)).expect("the first");
+            l.wish(&authority_key(1), 1, 10)
         }),
         case!(PreferredViews { actual: 0 }, "preferred_views", permanent: true, |l| {
             *l = Ledger::elected();
-            l.wish(&authority(0), 1, 0)
+            l.wish(&authority_key(0), 1, 0)
         }),
         case!(PreferredTooSoon {}, "preferred_too_soon", permanent: false, |l| {
             *l = Ledger::elected();
-            l.apply(l.wish(&authority(0), 1, 10)).expect("the first");
+            l.apply(l.wish(&authority_key(0), 1, 10)).expect("the first");
             l.block_at(l.state.timestamp().saturating_add(Duration::from_millis(9_999)), &[]).expect("an empty block");
-            l.wish(&authority(1), 2, 10)
+            l.wish(&authority_key(1), 2, 10)
         }),
         case!(ZeroSequence {}, "stale_sequence", permanent: true, |l| {
             bring(l, &election(), Phase::Open);
@@ -822,7 +808,7 @@ fn a_wish_to_lead_stands_in_every_header_until_the_next() {
     let mut ledger = Ledger::elected();
     ledger.apply(ledger.act(id(), Act::Define(election()))).expect("a draft");
     assert_eq!(ledger.state.preference(), None);
-    let wish = ledger.wish(&authority(1), 1, MAX_PREFERRED_VIEWS);
+    let wish = ledger.wish(&authority_key(1), 1, MAX_PREFERRED_VIEWS);
     assert_eq!(ledger.apply(wish.clone()), Ok(EntryEffect::Preferred));
     let (at, place) = (ledger.state.timestamp(), ledger.blocks[1].0.clone());
     let until = View(place.view.0 + u64::from(MAX_PREFERRED_VIEWS));
@@ -833,13 +819,13 @@ fn a_wish_to_lead_stands_in_every_header_until_the_next() {
     ledger.block_at(first.next_at(), &[]).expect("an empty block");
     assert_eq!(ledger.blocks[2].0.preference, Some(first), "children carry it on");
 
-    ledger.apply(ledger.wish(&authority(0), 2, 1)).expect("ten seconds later");
+    ledger.apply(ledger.wish(&authority_key(0), 2, 1)).expect("ten seconds later");
     let second = ledger.state.preference().expect("another");
     assert_eq!((second.term, second.leader, second.height), (2, AuthorityIndex(0), Height(4)));
     assert_eq!(ledger.replayed().preference(), Some(second));
-    assert_eq!(ledger.apply(ledger.wish(&authority(1), 4, 1)), Err(Refusal::PreferenceTerm { actual: 4, expected: 3 }));
+    assert_eq!(ledger.apply(ledger.wish(&authority_key(1), 4, 1)), Err(Refusal::PreferenceTerm { actual: 4, expected: 3 }));
     let actual = MAX_PREFERRED_VIEWS + 1;
-    assert_eq!(ledger.apply(ledger.wish(&authority(1), 3, actual)), Err(Refusal::PreferredViews { actual }));
+    assert_eq!(ledger.apply(ledger.wish(&authority_key(1), 3, actual)), Err(Refusal::PreferredViews { actual }));
 
     let [a, b, c, d] = [0, 1, 2, 3].map(|n: usize| ledger.blocks[n].0.clone());
     let chained = |parent: &BlockHeader, child: &BlockHeader| {
@@ -861,11 +847,11 @@ fn a_wish_signed_by_another_is_none() {
         change(&mut signed.content);
         VerifiedEntry::verify(Entry::Prefer(signed).to_bytes(), ledger.chain()).map(|entry| entry.hash())
     };
-    let wish = || ledger.wish(&authority(0), 1, 10);
+    let wish = || ledger.wish(&authority_key(0), 1, 10);
     assert!(forged(wish(), |_| ()).is_ok());
     assert_eq!(forged(wish(), |wish| wish.term = 2), Err(EntryError::Signature("wish to lead")));
     assert_eq!(forged(wish(), |wish| wish.views = 11), Err(EntryError::Signature("wish to lead")));
-    assert_eq!(forged(wish(), |wish| wish.authority = authority(1).public()), Err(EntryError::Signature("wish to lead")));
+    assert_eq!(forged(wish(), |wish| wish.authority = authority_key(1).public()), Err(EntryError::Signature("wish to lead")));
     assert_eq!(forged(wish(), |wish| wish.chain = ChainId([0; 32])), Err(EntryError::Chain("wish to lead")));
 }
 

@@ -6,7 +6,7 @@ use voting_core::codec::Canonical as _;
 use voting_core::count::{RequiredMajority, Roll};
 use voting_core::election::Precedence::{FirstWins, OnlineWins, PaperWins};
 use voting_core::election::{Charter, Headcount, Phase, Precedence, Question, RevoteRule};
-use voting_core::entry::{Act, Entry, PaperMark, PaperStep};
+use voting_core::entry::{Act, Entry, PaperStep};
 use voting_core::state::{ElectionState, Refusal};
 use voting_core::tally::PaperFigures;
 use voting_core::testing::chain::pseudonym;
@@ -17,6 +17,7 @@ use voting_core::verify::Check;
 
 use crate::archives::from_archive;
 use crate::common::code;
+use crate::common::elections::{copy_of, paper_mark, tell};
 
 fn mark(option: u16) -> Selection {
     Selection::Marks(vec![option])
@@ -78,7 +79,7 @@ fn a_ballot_answers_exactly_its_voters_questions_even_if_a_quorum_says_otherwise
         let ranked = election.vote(5, 1, answers(6, mark(0)));
         for (entry, expected) in [(intruder, "not_entitled"), (ranked, "not_entitled"), (evader, "unanswered")] {
             assert_eq!(code(election.chain.append(std::slice::from_ref(&entry))), expected);
-            let mut dishonest = SealedChain { chain: election.chain.clone(), id: election.id, dealers: Vec::new() };
+            let mut dishonest = copy_of(&election);
             dishonest.chain.append_unchecked(&[entry]);
             assert_eq!(voting_core::verify(dishonest.bundle()).unwrap_err().check, Check::Selections);
         }
@@ -142,13 +143,12 @@ fn nothing_is_decrypted_or_counted_until_two_tellers_agree() {
     assert_eq!(code(election.act(Act::Paper(PaperStep::Settle))), "wrong_phase");
     election.advance(Phase::Closed).unwrap();
     let count = |contest, teller: &str, valid, votes: &[u64]| {
-        let figures = PaperFigures { valid, votes: votes.to_vec(), ..PaperFigures::default() };
-        Act::Paper(PaperStep::Count { contest, teller: teller.to_owned(), figures })
+        tell(contest, teller, PaperFigures { valid, votes: votes.to_vec(), ..PaperFigures::default() })
     };
     assert_eq!(code(election.act(count(0, "Ann", 5, &[5, 0]))), "paper_unsettled");
     assert_eq!(election.election().duties(), []);
     election.act(Act::Paper(PaperStep::Settle)).unwrap();
-    let mut ahead = SealedChain { chain: election.chain.clone(), id: election.id, dealers: Vec::new() };
+    let mut ahead = copy_of(&election);
     ahead.tellers_acts().into_iter().for_each(|act| ahead.act(act).unwrap());
     assert_eq!(code(election.send(1, ahead.steps(1).remove(0))), "paper_unfinished");
     assert_eq!(code(election.act(Act::Tally { report: voting_core::ids::Digest::ZERO })), "paper_unfinished");
@@ -163,7 +163,7 @@ fn nothing_is_decrypted_or_counted_until_two_tellers_agree() {
         (count(0, "Ann", 5, &[5]), "paper_figures"),
         (count(0, " ", 5, &[5, 0]), "paper_teller"),
         (count(1, "Ann", 0, &[0, 0]), "paper_contest"),
-        (Act::Paper(PaperStep::Count { contest: 2, teller: "Ann".to_owned(), figures: ranked(&[0, 0]) }), "paper_figures"),
+        (tell(2, "Ann", ranked(&[0, 0])), "paper_figures"),
     ];
     refused.into_iter().for_each(|(act, expected)| assert_eq!(code(election.act(act)), expected));
     let is_agreed = |election: &SealedChain| election.election().paper().unwrap().contests()[0].agreed().is_some();
@@ -182,14 +182,12 @@ fn nothing_is_decrypted_or_counted_until_two_tellers_agree() {
 #[test]
 fn marks_and_keys_together_never_exceed_the_roll_or_an_audience() {
     let mut election = voted(false, FirstWins, []);
-    let stranger =
-        |voter, entitlement| Act::Paper(PaperStep::Mark { voters: vec![PaperMark { pseudonym: pseudonym(voter), entitlement }] });
-    assert_eq!(code(election.act(stranger(20, 1 << 32 | 1))), "audience_full");
-    assert_eq!(code(election.act(stranger(20, 1 << 34 | 1))), "invalid_weight");
-    assert_eq!(code(election.act(stranger(20, 4))), "roll_full", "too heavy");
-    assert_eq!(code(election.act(stranger(0, 1))), "paper_mismatch");
+    assert_eq!(code(election.act(paper_mark(20, 1 << 32 | 1))), "audience_full");
+    assert_eq!(code(election.act(paper_mark(20, 1 << 34 | 1))), "invalid_weight");
+    assert_eq!(code(election.act(paper_mark(20, 4))), "roll_full", "too heavy");
+    assert_eq!(code(election.act(paper_mark(0, 1))), "paper_mismatch");
     assert_eq!((code(election.act(marks([1, 1]))), code(election.act(marks([])))), ("paper_marked", "paper_size"));
-    election.act(stranger(20, 3)).unwrap();
+    election.act(paper_mark(20, 3)).unwrap();
     assert_eq!(code(election.chain.append(&[election.entitle(8..9)])), "roll_full");
     election.act(Act::Paper(PaperStep::Unmark { voter: pseudonym(20) })).unwrap();
     assert_eq!(code(election.act(Act::Paper(PaperStep::Unmark { voter: pseudonym(20) }))), "paper_unmarked");

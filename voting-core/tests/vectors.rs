@@ -225,22 +225,16 @@ fn definitions_and_entries() {
     let accusation = Accusation { chain: chain.chain(), epoch: 0, key: chain.authorities[2].public(), evidence };
     all.push(vector("content of an accusation", &accusation));
     all.push(vector("accusation", &Entry::Accuse(accusation)));
+    let signed_content = |name: &str, sequence, act| {
+        let act = OfficerAct { chain: chain.chain(), election: ELECTION, sequence, act, officer: chain.officer.public() };
+        vector(&format!("signed content of an act, {name}"), &act)
+    };
     let act = Act::ExtendRoll { voters: 2, weight: 7, reason: "Joined in May – see the minutes".to_owned() };
-    let officer = chain.officer.public();
-    all.push(vector(
-        "signed content of an act, an extension of the roll",
-        &OfficerAct { chain: chain.chain(), election: ELECTION, sequence: 6, act, officer },
-    ));
+    all.push(signed_content("an extension of the roll", 6, act));
     let act = Act::Prolong { until: TestChain::FOUNDED.saturating_add(std::time::Duration::from_secs(86_400)) };
-    all.push(vector(
-        "signed content of an act, voting goes on for longer",
-        &OfficerAct { chain: chain.chain(), election: ELECTION, sequence: 7, act, officer },
-    ));
+    all.push(signed_content("voting goes on for longer", 7, act));
     let act = Act::Withdraw { contest: 1, option: 258, reason: "Ada Archer has died – see the minutes".to_owned() };
-    all.push(vector(
-        "signed content of an act, an option is left out of the count",
-        &OfficerAct { chain: chain.chain(), election: ELECTION, sequence: 8, act, officer },
-    ));
+    all.push(signed_content("an option is left out of the count", 8, act));
     let (from, to, registrar) = (key(1).public(), key(9).public(), chain.registrar.public());
     let replacement = KeyReplacement { chain: chain.chain(), election: ELECTION, from, to, registrar };
     all.push(vector("signed content of a replacement of a key", &replacement));
@@ -248,9 +242,7 @@ fn definitions_and_entries() {
     let copied_at = TestChain::FOUNDED.saturating_add(std::time::Duration::from_secs(60));
     let later = TestChain::FOUNDED.saturating_add(std::time::Duration::from_secs(90_000));
     for (name, waited, until) in [("a restore", true, None), ("a restore that moves the close", false, Some(later))] {
-        let act = Act::Restore { copied_at, waited, until };
-        let act = OfficerAct { chain: chain.chain(), election: ELECTION, sequence: 9, act, officer };
-        all.push(vector(&format!("signed content of an act, {name}"), &act));
+        all.push(signed_content(name, 9, Act::Restore { copied_at, waited, until }));
     }
     let kinds =
         |kind: fn(&Act) -> bool| entries().iter().any(|(_, entry)| matches!(entry, Entry::Act(act) if kind(&act.content.act)));
@@ -652,7 +644,7 @@ fn bundle_begins_where_the_election_does() {
     assert_eq!(world().chain.blocks[1].block.header.parent.hash, first);
 }
 
-fn specification() -> String {
+pub(crate) fn specification() -> String {
     std::fs::read_to_string(PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../../docs/SPEC.md")).unwrap()
 }
 
@@ -699,7 +691,7 @@ fn the_specification_lists_every_type_and_check() {
 }
 
 /// Formats a number with thousands separators, as the specification does.
-fn grouped(number: usize) -> String {
+pub(crate) fn grouped(number: usize) -> String {
     let digits = number.to_string();
     let mut text = String::new();
     for (at, digit) in digits.chars().enumerate() {

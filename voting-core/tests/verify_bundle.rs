@@ -18,6 +18,8 @@ use voting_core::testing::{MemoryScratch, TestChain, ballot, definition, key};
 use voting_core::verify::{Options, Outcome, Runner, one_by_one, verify, verify_with};
 
 use crate::common::bundles::{Collusion, MAGIC, Parts, export};
+use crate::common::elections::{record_acts, vote};
+use crate::common::marks;
 
 const VOTERS: u64 = 40;
 
@@ -28,34 +30,21 @@ struct World {
     bundle: Vec<u8>,
 }
 
-fn cast(chain: &TestChain, election: &ElectionDefinition, voter: u64, sequence: u32, marks: &[u16]) -> Entry {
-    let selection = if marks.is_empty() { Selection::Blank } else { Selection::Marks(marks.to_vec()) };
-    let content = Ballot {
-        election: election.id,
-        context: election.context(chain.chain()),
-        voter: key(voter).public(),
-        sequence,
-        selections: vec![selection],
-    };
-    Entry::Cast(content.sign(&key(voter)))
+fn cast(chain: &TestChain, election: &ElectionDefinition, voter: u64, sequence: u32, options: &[u16]) -> Entry {
+    Entry::Cast(vote(chain, election, voter, sequence, vec![marks(options)]).sign(&key(voter)))
 }
 
 fn build() -> Result<World, Refusal> {
     let mut chain = TestChain::new(4);
     let election = ElectionDefinition { revote: RevoteRule::LastCounts, ..definition(1, &["Ada", "Bob", "Cyd"]) };
     let other = definition(2, &["Yes", "No"]);
-    let define = chain.act(other.id, Act::Define(other.clone()));
-    chain.append(&[define])?; // the bundle does not start at the first block
+    record_acts(&mut chain, other.id, [Act::Define(other.clone())]); // the bundle does not start at the first block
 
-    let acts = [Act::Define(election.clone()), Act::SetRoll { size: VOTERS }];
-    for act in acts.into_iter().chain([Phase::Ready, Phase::Scheduled].map(|to| Act::Advance { to })) {
-        let act = chain.act(election.id, act);
-        chain.append(&[act])?;
-    }
+    record_acts(&mut chain, election.id, [Act::Define(election.clone()), Act::SetRoll { size: VOTERS }]);
+    record_acts(&mut chain, election.id, [Phase::Ready, Phase::Scheduled].map(|to| Act::Advance { to }));
     let certify = chain.certification(election.id, (0..VOTERS).map(|n| (pseudonym(n), 1 + n % 3, n)));
     chain.append(&[certify])?;
-    let open = chain.act(election.id, Act::Advance { to: Phase::Open });
-    chain.append(&[open])?;
+    record_acts(&mut chain, election.id, [Act::Advance { to: Phase::Open }]);
     let foreign = chain.act(other.id, Act::SetRoll { size: 5 });
     for (block, voters) in (0..VOTERS).collect::<Vec<_>>().chunks(10).enumerate() {
         let mut entries: Vec<Entry> = voters.iter().map(|n| cast(&chain, &election, *n, 1, &marks_of(*n))).collect();
@@ -65,8 +54,7 @@ fn build() -> Result<World, Refusal> {
         }
         chain.append(&entries)?;
     }
-    let unrelated = chain.act(other.id, Act::SetRoll { size: 6 });
-    chain.append(&[unrelated])?; // a block without any entry of the election
+    record_acts(&mut chain, other.id, [Act::SetRoll { size: 6 }]); // a block without any entry of the election
     chain.finish_election(election.id)?;
     let bundle = export(&chain, election.id);
     Ok(World { chain, election, bundle })
@@ -180,29 +168,24 @@ fn what_is_hidden_is_missed() {
 
 #[test]
 fn certificates_need_a_quorum_of_distinct_authorities() {
-    let last = |parts: &mut Parts| parts.blocks.len() - 1;
+    let last = Parts::take(&world().bundle).blocks.len() - 1;
     forgery("certificates", |parts| {
-        let at = last(parts);
-        parts.blocks[at].certificate.as_mut().unwrap().signatures.pop();
+        parts.blocks[last].certificate.as_mut().unwrap().signatures.pop();
     });
     forgery("certificates", |parts| {
-        let at = last(parts);
-        let signatures = &mut parts.blocks[at].certificate.as_mut().unwrap().signatures;
+        let signatures = &mut parts.blocks[last].certificate.as_mut().unwrap().signatures;
         signatures[2] = signatures[1];
     });
     forgery("certificates", |parts| {
-        let at = last(parts);
-        parts.blocks[at].certificate.as_mut().unwrap().signatures[0].1 = Signature([9; 64]);
+        parts.blocks[last].certificate.as_mut().unwrap().signatures[0].1 = Signature([9; 64]);
     });
     forgery("certificates", |parts| {
-        let at = last(parts);
-        parts.blocks[at].certificate = None;
+        parts.blocks[last].certificate = None;
         parts.closing.manifest.certificates -= 1;
     });
     forgery("certificates", |parts| {
-        let at = last(parts);
-        let (view, block) = (parts.blocks[at].header.view, parts.blocks[at].header.hash());
-        parts.blocks[at].certificate = Some(world().chain.certify(Statement::Notarize { view, block }));
+        let (view, block) = (parts.blocks[last].header.view, parts.blocks[last].header.hash());
+        parts.blocks[last].certificate = Some(world().chain.certify(Statement::Notarize { view, block }));
     });
 }
 

@@ -13,6 +13,7 @@ use voting_core::testing::sealed::SealedChain;
 use voting_core::verify::{Options, verify};
 
 use crate::common::bundles::export;
+use crate::common::elections::cast_all;
 use crate::common::{Ledger, marks};
 
 const ADA: u16 = 0;
@@ -37,8 +38,8 @@ fn selection_for(form: BallotForm, preferences: &[u16]) -> Selection {
 
 /// Runs an election with these preferences, withdrawing an option in the given phase.
 fn counted(definition: &ElectionDefinition, voters: &[&[u16]], gone: Option<(u16, Phase)>) -> ContestReport {
-    let (mut ledger, form) = (Ledger::new(), definition.contests[0].method.form());
-    ledger.bring(definition, Phase::Scheduled, 20, voters.len() as u64).expect("an election by the rules");
+    let mut ledger = Ledger::in_phase(definition, Phase::Scheduled, 20, voters.len() as u64);
+    let form = definition.contests[0].method.form();
     let withdraw = |ledger: &mut Ledger, now: Phase| {
         if let Some((option, _)) = gone.filter(|(_, phase)| *phase == now) {
             ledger.apply(leave_out(ledger, definition, option)).expect("others stand");
@@ -113,8 +114,7 @@ fn a_majority_is_of_the_ballots_that_name_somebody_who_stands() {
 #[test]
 fn who_votes_later_chooses_among_the_others() {
     let definition = ElectionDefinition { revote: RevoteRule::LastCounts, ..definition(1, &["Ada", "Bob", "Cyd"]) };
-    let mut ledger = Ledger::new();
-    ledger.bring(&definition, Phase::Scheduled, 3, 3).expect("published");
+    let mut ledger = Ledger::in_phase(&definition, Phase::Scheduled, 3, 3);
     ledger.apply(leave_out(&ledger, &definition, 2)).expect("people die before it opens, too");
     ledger.advance(definition.id, &[Phase::Open]).expect("scheduled");
     ledger.apply(ledger.cast(&definition, 0, 1, &[marks(&[ADA])])).expect("she stands");
@@ -136,19 +136,16 @@ fn who_votes_later_chooses_among_the_others() {
 fn sealed_votes_for_them_are_decrypted_and_elect_nobody() {
     let mut sealed = SealedChain::open(&definition(7, &["Ada", "Bob", "Cyd"]), 2, 3, 5).expect("an election by the rules");
     assert_eq!(sealed.sealed().ceremony_phase(), CeremonyPhase::Done);
-    let votes: Vec<Entry> =
-        [ADA, ADA, ADA, 1].iter().zip(0..).map(|(mark, voter)| sealed.cast(voter, 1, &[marks(&[*mark])])).collect();
-    sealed.chain.append(&votes).expect("ballots by the rules");
+    cast_all(&mut sealed, [ADA, ADA, ADA, 1].map(|mark| vec![marks(&[mark])]));
     sealed.advance(Phase::Closed).expect("open");
-    let act = sealed.chain.act(sealed.id, Act::Withdraw { contest: 0, option: ADA, reason: "Has died".to_owned() });
-    sealed.chain.append(&[act]).expect("nobody has counted yet");
+    sealed.act(Act::Withdraw { contest: 0, option: ADA, reason: "Has died".to_owned() }).expect("nobody has counted yet");
     (1..=2).for_each(|trustee| sealed.decrypt(trustee).expect("the sums are the same"));
     sealed.chain.certify_and_publish(sealed.id).expect("decrypted");
     let report = sealed.election().report().expect("counted").contests[0].clone();
     assert_eq!((elected(&report), report.options[2].votes), (vec![1], 3));
     assert!(matches!(sealed.election().definition().secrecy, Secrecy::Sealed(_)));
-    let late = sealed.chain.act(sealed.id, Act::Withdraw { contest: 0, option: 1, reason: "Has died".to_owned() });
-    assert!(matches!(sealed.chain.append(&[late]), Err(Refusal::Phase { phase: Phase::Published, .. })));
+    let late = sealed.act(Act::Withdraw { contest: 0, option: 1, reason: "Has died".to_owned() });
+    assert!(matches!(late, Err(Refusal::Phase { phase: Phase::Published, .. })));
     let verified = verify(export(&sealed.chain, sealed.id).as_slice(), &Options::default());
     assert!(verified.holds(), "{:?}", verified.failure);
     assert_eq!(verified.summary.map(|summary| summary.withdrawals.len()), Some(1));

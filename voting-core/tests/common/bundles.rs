@@ -9,8 +9,10 @@ use voting_core::codec::Canonical as _;
 use voting_core::election::{ElectionDefinition, Phase};
 use voting_core::entry::{Act, Entry};
 use voting_core::epoch::change::Handover;
-use voting_core::ids::ElectionId;
+use voting_core::ids::{ElectionId, PartitionId};
+use voting_core::testing::sealed::SealedChain;
 use voting_core::testing::{TestChain, ballot, definition, key};
+use voting_core::verify::{Check, Options, verify};
 
 /// The number of bytes before the first frame.
 pub(crate) const MAGIC: usize = 16;
@@ -31,6 +33,21 @@ pub(crate) fn bundle(chain: &TestChain, handovers: &[Handover], election: Electi
 /// Like [`bundle`], without handovers.
 pub(crate) fn export(chain: &TestChain, election: ElectionId) -> Vec<u8> {
     bundle(chain, &[], election)
+}
+
+/// The bundle of a meeting that claims to have had exactly these votes.
+pub(crate) fn with_votes(meeting: &SealedChain, votes: &[ElectionId]) -> Vec<u8> {
+    let chain = &meeting.chain;
+    let writer =
+        BundleWriter::in_format(meeting.election().format(), Vec::new(), &chain.genesis, PartitionId::MAIN, &[], meeting.id);
+    let mut writer = writer.unwrap().with_votes(votes);
+    chain.blocks.iter().for_each(|block| writer.block(block).unwrap());
+    writer.finish(&chain.state).unwrap()
+}
+
+/// The first check that a bundle fails, if any.
+pub(crate) fn failed(bundle: &[u8]) -> Option<Check> {
+    verify(bundle, &Options::default()).failure.map(|failure| failure.check)
 }
 
 /// The blocks of a dishonest chain, with the closing of an `honest` bundle.

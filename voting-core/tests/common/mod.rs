@@ -1,6 +1,7 @@
 //! A test ledger without consensus, in which tests choose the block times.
 
 pub(crate) mod bundles;
+pub(crate) mod elections;
 pub(crate) mod model;
 pub(crate) mod pinned;
 pub(crate) mod recount;
@@ -19,8 +20,8 @@ use voting_core::ids::{BlockHash, ChainId, Digest, ElectionId, Height, Partition
 use voting_core::preference::PreferLeader;
 use voting_core::state::{BlockContext, ElectionState, EntryEffect, LedgerState, Refusal};
 use voting_core::tally::ElectionReport;
-use voting_core::testing::chain::pseudonym;
-use voting_core::testing::{TestChain, key};
+use voting_core::testing::chain::{authority_key, pseudonym};
+use voting_core::testing::{TestChain, definition, key};
 use voting_core::time::Timestamp;
 
 /// Refusals that occur only in sealed elections; `tests/sealed_refusals.rs` triggers them.
@@ -47,9 +48,22 @@ pub(crate) const REFUSED_IN_SEALED_ELECTIONS: [&str; 17] = [
 /// The key number of a second officer.
 const SECOND_OFFICER: u64 = 3_000_000;
 
-/// Key of an authority of [`Ledger::elected`].
-pub(crate) fn authority(number: u64) -> SigningKey {
-    key(1_000_000 + number)
+pub(crate) const PHASES: [Phase; 8] =
+    [Phase::Draft, Phase::Ready, Phase::Scheduled, Phase::Open, Phase::Closed, Phase::Tallied, Phase::Published, Phase::Cancelled];
+
+/// The election of the tests that need no particular one.
+pub(crate) fn election() -> ElectionDefinition {
+    definition(1, &["Ada", "Bob", "Cyd"])
+}
+
+/// The id of [`election`].
+pub(crate) fn id() -> ElectionId {
+    election().id
+}
+
+/// The time `millis` milliseconds after the genesis.
+pub(crate) fn at(millis: u64) -> Timestamp {
+    TestChain::FOUNDED.saturating_add(Duration::from_millis(millis))
 }
 
 /// One partition's chain, with the signers' keys.
@@ -82,8 +96,16 @@ impl Ledger {
     pub(crate) fn elected() -> Self {
         let mut ledger = Self::new();
         ledger.genesis.epoch.leader = LeaderPolicy::Elected;
-        ledger.genesis.epoch.authorities = [0, 1].map(|n| Authority { name: format!("a{n}"), key: authority(n).public() }).to_vec();
+        ledger.genesis.epoch.authorities =
+            [0, 1].map(|n| Authority { name: format!("a{n}"), key: authority_key(n).public() }).to_vec();
         ledger.state = LedgerState::genesis(&ledger.genesis, ledger.partition);
+        ledger
+    }
+
+    /// A new ledger with one election, which [`Ledger::bring`] has taken to a phase.
+    pub(crate) fn in_phase(definition: &ElectionDefinition, phase: Phase, roll: u64, voters: u64) -> Self {
+        let mut ledger = Self::new();
+        ledger.bring(definition, phase, roll, voters).expect("an election by the rules");
         ledger
     }
 

@@ -8,6 +8,10 @@ use voting_core::ballot::{Ballot, Selection};
 use voting_core::sealed::{Branch, Ciphertext, Point, RangeProof, Scalar, SealedHash, SealedOption, SealedSelection};
 use voting_core::testing::Draws;
 
+pub(crate) const IDENTITY: Point = Point([0; 32]);
+/// An invalid point encoding: an odd field element.
+pub(crate) const NOT_CANONICAL: Point = Point([1; 32]);
+
 /// Access to the sealed selections of a ballot.
 pub(crate) trait Contests {
     /// The selection for a contest.
@@ -62,6 +66,15 @@ pub(crate) fn scalar(exponent: &Exponent) -> Scalar {
 
 pub(crate) fn exponent(scalar: &Scalar) -> Exponent {
     Exponent::from_canonical_bytes(scalar.to_bytes()).unwrap()
+}
+
+/// Adds the generator, which leaves a valid point.
+pub(crate) fn shift(point: &mut Point) {
+    *point = encode(&(decode(point) + G));
+}
+
+pub(crate) fn add(to: &mut Scalar, what: Exponent) {
+    *to = scalar(&(exponent(to) + what));
 }
 
 /// The statement that an option's range proof is bound to.

@@ -13,6 +13,7 @@ use voting_core::verify::{Options, Summary, verify};
 
 use super::pinned;
 use crate::common::bundles::export;
+use crate::common::elections::record_acts;
 use crate::common::pinned::{pin, vector_path};
 use crate::restores;
 
@@ -45,10 +46,8 @@ fn tail_on_an_ordinary_block() -> Vec<u8> {
 fn closed_motion(quorum_of: QuorumOf) -> TestChain {
     let (mut chain, mut motion) = (TestChain::new(4), definition(1, &["Yes", "No"]));
     motion.contests[0].thresholds = Thresholds { majority: Majority::Simple, quorum_percent: 0 }.with_quorum_of(quorum_of);
-    let advances = [Phase::Ready, Phase::Scheduled, Phase::Open].map(|to| Act::Advance { to });
-    for act in [Act::Define(motion.clone()), Act::SetRoll { size: 3 }].into_iter().chain(advances) {
-        chain.append(&[chain.act(motion.id, act)]).unwrap();
-    }
+    record_acts(&mut chain, motion.id, [Act::Define(motion.clone()), Act::SetRoll { size: 3 }]);
+    record_acts(&mut chain, motion.id, [Phase::Ready, Phase::Scheduled, Phase::Open].map(|to| Act::Advance { to }));
     let voters = chain.certification(motion.id, [(pseudonym(0), 6, 0), (pseudonym(1), 1, 1)].into_iter());
     let [yes, no] = [0, 1].map(|voter| Entry::Cast(ballot(chain.chain(), &motion, &key(voter), &[voter as u16])));
     chain.append(&[voters, yes, no, chain.act(motion.id, Act::Advance { to: Phase::Closed })]).unwrap();

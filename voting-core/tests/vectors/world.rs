@@ -14,7 +14,7 @@
 
 use std::time::Duration;
 
-use voting_core::ballot::{Ballot, Selection, SignedBallot};
+use voting_core::ballot::SignedBallot;
 use voting_core::codec::Canonical;
 use voting_core::election::{Contest, CountMethodId, ElectionDefinition, Phase, ResultVisibility, RevoteRule, Secrecy, Timing};
 use voting_core::entry::{Act, Entry};
@@ -24,6 +24,8 @@ use voting_core::testing::chain::pseudonym;
 use voting_core::testing::{TestChain, definition, key};
 
 use crate::common::bundles::export;
+use crate::common::elections::vote;
+use crate::common::marks;
 
 /// Weight of each certified voter; the last one never votes.
 const WEIGHTS: [u64; 6] = [1, 2, 3, 1, 1, 1];
@@ -124,12 +126,6 @@ pub(crate) fn cast(
     sequence: u32,
     answers: [Option<&[u16]>; 2],
 ) -> SignedBallot {
-    Ballot {
-        election: election.id,
-        context: election.context(chain.chain()),
-        voter: key(voter).public(),
-        sequence,
-        selections: answers.iter().map(|marks| marks.map_or(Selection::Blank, |marks| Selection::Marks(marks.to_vec()))).collect(),
-    }
-    .sign(&key(voter))
+    let selections = answers.iter().map(|options| marks(options.unwrap_or_default())).collect();
+    vote(chain, election, voter, sequence, selections).sign(&key(voter))
 }
