@@ -160,13 +160,7 @@ fn a_partner_is_named_instead_of_the_trustees() {
     let mut particulars = Particulars::default();
     particulars.partner = Some(Partner::new("Riverside Club", "https://vote.riverside.example/app/guarded/1").for_members(true));
     particulars.is_single_server = true;
-    let read = |name, minutes: Minutes| {
-        pages_of(name, &minutes.to_pdf_with(Language::ENGLISH, &particulars).unwrap())
-            .concat()
-            .split_whitespace()
-            .collect::<Vec<_>>()
-            .join(" ")
-    };
+    let read = |name, minutes| course::pdf_text(name, &(minutes, particulars.clone()), Language::ENGLISH);
     let secret = read("partner", election(vec![motion()]));
     assert_has(&secret, &["Secret ballot. The voting server and its partner, Riverside Club, each held half the key"]);
     assert_has(&secret, &["https://vote.riverside.example/app/guarded/1", "only for members", "a second source"]);
@@ -265,20 +259,7 @@ fn a_lot_among_equal_victories_places_nobody_first() {
 
 #[test]
 fn a_verdict_without_figures_tells_neither_who_came_first_nor_of_a_tie() {
-    let vote = Vote {
-        title: "Board".into(),
-        is_secret: true,
-        is_from_floor: false,
-        follows: None,
-        called: at(14, 19),
-        closed: Some(at(14, 20)),
-        present: people(3),
-        represented: None,
-        early: 0,
-        entitled: people(3),
-        quorum: Quorum::default(),
-        end: End::Unfinished,
-    };
+    let vote = Vote { is_secret: true, end: End::Unfinished, ..course::vote("Board") };
     let mut board = question("Auditors", &[("Zoe", 777), ("Ada", 555)]);
     board.options.iter_mut().for_each(|option| option.seats = 1);
     let tied = Question { decision: Decision::Tied, ..question("Chair", &[("Grace", 777), ("Alan", 777)]) };
@@ -305,18 +286,14 @@ fn an_unpublished_result_cannot_be_recounted_yet() {
 #[test]
 fn a_meeting_has_each_vote_with_those_who_were_there() {
     let vote = |title: &str, end| Vote {
-        title: title.into(),
-        is_secret: false,
-        is_from_floor: false,
-        follows: None,
         called: at(14, 19),
         closed: Some(at(14, 20)),
         present: Headcount { people: 40, votes: 55 },
         represented: Some(people(3)),
-        early: 0,
         entitled: Headcount { people: 43, votes: 58 },
         quorum: Quorum { needed: Headcount { people: 30, votes: 0 }, counted: people(43) },
         end,
+        ..course::vote(title)
     };
     let names = vec![NamedBallot { name: "Ada".into(), label: "M-1".into(), is_by_proxy: true, choices: vec![String::new()] }];
     let votes = vec![
