@@ -354,8 +354,10 @@ fn no_sheet_with_votes_is_passed_over() {
     let north = "list,candidate,votes\nRed,Ada,50\nBlue,Dan,45";
     let south = "list,candidate,votes\nRed,Bob,9\nBlue,Eve,70";
     assert!(read(PEOPLE, &[north, south], None).contains("2 sheets may have ballots"));
-    assert_eq!(read(PEOPLE, &[north, south], Some("Sheet2")), "Bob; Eve\n");
-    assert_eq!(read(PEOPLE, &[north, south], Some("2")), "Bob; Eve\nthe sheet `Sheet2` is read\n");
+    for wanted in ["Sheet2", "sheet2", "2"] {
+        let expected = "Bob; Eve\nthe sheet `Sheet2` is read, and the others are left out: `Sheet1`\n";
+        assert_eq!(read(PEOPLE, &[north, south], Some(wanted)), expected);
+    }
     assert_eq!(
         read(PEOPLE, &["Counted on Monday", north], None),
         "Ada; Dan\nthe sheet `Sheet2` is read; the others look like notes, and are left out: `Sheet1`\n"
@@ -382,6 +384,10 @@ fn no_refusal_hands_the_count_to_another_sheet() {
         "Election,Board\nAda,120\nBob,4O",
         "Result\nAda: 120 votes\nBob (40)",
         "Result\nAda 120 - Bob 40",
+        "Election,Board\nSeats,2\nPapers issued,120\nTellers,3",
+        "Chair,Deputy\nAda van der Berg,Bob de la Cruz\nBob de la Cruz,Ada van der Berg",
+        "Ada got 40 votes\nBob got 120 votes",
+        "Late ballots\nAll of the late ones were for Fay",
         "Who,Tally\nAda,|||||\nBob,III",
         "Ranking\nAda Bob Cyd\nBob Ada\nCyd Bob",
     ] {

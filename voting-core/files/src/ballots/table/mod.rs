@@ -14,6 +14,7 @@ mod head;
 mod lines;
 mod marks;
 mod named;
+mod notes;
 #[cfg_attr(not(feature = "reports"), allow(dead_code, reason = "rules need only its headings"))]
 pub(crate) mod people;
 mod plan;
