@@ -928,6 +928,42 @@ async fn unopposed_winners_are_those_whom_the_result_names() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn those_who_have_left_must_account_for_every_by_election() {
+    let synod = Synod::start().await;
+    let (path, held) = board_of_two(&synod).await;
+    let (draft, _) = fill(&synod, &path, &held, &["Ada", "Bob"]).await;
+    let contest = json!({"title": "Board", "method": "approval", "seats": 2, "options": options(&["Eve", "Fay", "Gus"])});
+    let election = open_with(&synod, &draft, contest).await;
+    synod.vote(&election, [vec![marks(&[0, 1])]]).await;
+    synod.close(&election).await;
+    let without_bob = json!({"post": held["key"], "resigned": ["Ada", "Eve", "Fay"]});
+    expect_status(422, synod.gateway.post(&format!("{path}/vacancies"), Some(&synod.admin), without_bob).await);
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_post_names_no_winner_whom_the_caller_may_not_see() {
+    let synod = Synod::start().await;
+    let olga = someone(&synod.gateway, "olga", Role::Organiser).await;
+    let (path, held) = board_of_two(&synod).await;
+    let (draft, _) = fill(&synod, &path, &held, &["Ada"]).await;
+    synod.ok(Method::PUT, &format!("{path}/team"), json!({"helpers": ["olga@example.com"]})).await;
+    synod.ok(Method::PUT, &format!("{}/visibility", path_of(&draft)), json!({"members_only": true})).await;
+    let vacancies = format!("{path}/vacancies");
+    expect_status(200, synod.gateway.get(&vacancies, Some(&olga)).await);
+    let election = open_with(&synod, &draft, eve_or_fay()).await;
+    synod.vote(&election, [vec![marks(&[0])]]).await;
+    synod.close(&election).await;
+
+    let request = json!({"post": held["key"], "resigned": ["Ada", "Bob"]});
+    for answer in [synod.gateway.get(&vacancies, Some(&olga)).await, synod.gateway.post(&vacancies, Some(&olga), request).await] {
+        let refusal = expect_status(403, answer).to_string();
+        assert!(refusal.contains(draft["id"].as_str().unwrap()) && !refusal.contains("Eve"), "{refusal}");
+    }
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_vacancy_says_whose_label_it_does_not_know() {
     let synod = Synod::start().await;
     let (path, first) = limited_board_without_ada(&synod).await;

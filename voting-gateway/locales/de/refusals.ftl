@@ -166,7 +166,7 @@ refusal-needed-for-translations = Übersetzungen
 refusal-needed-for-lists = Rücktritte und Berichtigungen auf geschlossenen Listen
 refusal-needed-for-own-rules = eigene Regeln einer Frage, mehr Sitze als Kandidierende und Streichungen aus dem Verzeichnis
 
-refusal-vacancy-under-way = Für „{ $title }“ ist schon die Wahl { $election } angelegt. Führen Sie sie zu Ende, oder löschen Sie sie bzw. brechen Sie sie ab und besetzen Sie alle freien Sitze in einer Wahl.
+refusal-vacancy-under-way = Für „{ $title }“ ist schon die Wahl { $election } angelegt. Führen Sie sie erst zu Ende. Sie können sie auch löschen oder abbrechen und alle freien Sitze in einer Wahl besetzen.
 refusal-vacancy-group-erased = Die Regeln dieses Amtes nennen eine Gruppe, die mit dem Wählerverzeichnis gelöscht wurde. Legen Sie die Nachwahl von Hand an.
 refusal-vacancy-stranger = { $name } hat bei „{ $title }“ keinen Sitz gewonnen.
 refusal-vacancy-none = Bei „{ $title }“ sind alle Sitze besetzt. Geben Sie an, wer zurückgetreten ist.
@@ -227,7 +227,7 @@ reason-sides = „{ $first }“ würde für den Antrag zählen und „{ $second 
 reason-times = Das Ende muss nach dem Beginn liegen.
 reason-end-passed = Das Ende liegt in der Vergangenheit.
 reason-same-trustee = Zwei Treuhänder heißen „{ $name }“.
-reason-trustees = Möglich sind 1 bis { $most } Treuhänder. Zum Entschlüsseln muss mindestens einer nötig sein, und höchstens alle.
+reason-trustees = Möglich sind 1 bis { $most } Treuhänder. Die Zahl der nötigen Treuhänder muss zwischen 1 und ihrer Gesamtzahl liegen.
 reason-trustee-key = Der Schlüssel von Treuhänder { $number } ist ungültig.
 reason-same-key = Der Schlüssel von Treuhänder { $number } ist doppelt angegeben.
 reason-trustee-keys = Jeder Treuhänder braucht genau einen Schlüssel.

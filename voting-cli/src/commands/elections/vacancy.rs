@@ -89,7 +89,7 @@ fn choose<'a>(posts: &'a [PostHolders], args: &Args, election: &Election) -> Res
             "publish the result or close the meeting first; if a run-off is set up, finish it or delete its draft",
         )),
         [] => Err(CliError::usage(
-            "no post has that title, or those winners, unless it is waiting for a run-off, a casting vote or a held-back result",
+            "no post has that title, or those winners, unless it was never voted on, or is waiting for a run-off, a casting vote or a held-back result",
             format!("see the decided posts and their winners: {list}"),
         )),
         _ => Err(CliError::usage("several posts match", format!("give --question the post's number in this list: {list}"))),

@@ -46,11 +46,23 @@ struct Filling {
 /// Who has won a post's seats, and what follows from their number.
 struct Seating<'a> {
     members: Vec<Member<'a>>,
-    /// The seats that the last election left open.
-    vacant: u16,
-    /// How many of the members must have left, because their seats were filled again.
-    replaced: u16,
+    /// For each election, how many members came before it, and how many of those must have left to free its seats.
+    departures: Vec<(usize, u16)>,
     under_way: Option<ElectionId>,
+}
+
+impl Seating<'_> {
+    /// Returns how many of the members must have left so far.
+    fn replaced(&self) -> u16 {
+        self.departures.iter().map(|(_, gone)| *gone).max().unwrap_or(0)
+    }
+
+    /// Whether those who have `resigned` account for the seats of every by-election.
+    fn is_explained_by(&self, resigned: &[String]) -> bool {
+        self.departures.iter().all(|(before, gone)| {
+            self.members[..*before].iter().filter(|member| resigned.contains(&member.name)).count() >= usize::from(*gone)
+        })
+    }
 }
 
 impl Post {
@@ -60,7 +72,11 @@ impl Post {
     }
 
     pub fn model(&self) -> PostHolders {
-        let Seating { members, vacant, replaced, under_way } = self.seating(&self.by_elections);
+        let seating = self.seating(&self.by_elections);
+        let replaced = seating.replaced();
+        let Seating { members, under_way, .. } = seating;
+        let sitting = count(&members).saturating_sub(replaced);
+        let vacant = if under_way.is_some() { 0 } else { self.first.seats.saturating_sub(sitting) };
         let mut substitutes: Vec<String> = Vec::new();
         for filling in self.by_elections.iter().rev().map(|(_, filling)| filling).chain([&self.first]) {
             for name in &filling.substitutes {
@@ -89,40 +105,39 @@ impl Post {
 
     fn seating<'a>(&'a self, by_elections: &'a [(ByElection, Filling)]) -> Seating<'a> {
         let mut members: Vec<Member<'a>> = Vec::new();
-        let mut unwon = 0;
+        let mut departures = Vec::new();
         let mut under_way = None;
         for filling in [&self.first].into_iter().chain(by_elections.iter().map(|(_, filling)| filling)) {
+            let kept = self.first.seats.saturating_sub(filling.seats);
+            departures.push((members.len(), count(&members).saturating_sub(kept)));
             for holder in &filling.winners {
                 let name = distinct_name(&holder.name, &members);
                 members.push(Member { name, holder, elected_in: &filling.called });
             }
             under_way = under_way.or(filling.unfinished);
-            unwon = filling.seats.saturating_sub(count(&filling.winners));
         }
-        let seats = self.first.seats;
-        // An organiser may have given a by-election more or fewer seats than were open.
-        let never_won = seats.saturating_sub(count(&members));
-        let vacant = if under_way.is_some() { 0 } else { unwon.max(never_won).min(seats) };
-        let replaced = count(&members).saturating_add(vacant).saturating_sub(seats);
-        Seating { members, vacant, replaced, under_way }
+        Seating { members, departures, under_way }
     }
 
     /// Returns the seats for the election with this `id`. If that exists, the request is a repeated one.
     fn vacancy(&self, resigned: &[String], id: ElectionId, has_one_office: bool) -> Result<Vacancy<'_>, Problem> {
         let own = self.by_elections.iter().position(|(one, _)| one.id == id);
         let earlier = &self.by_elections[..own.unwrap_or(self.by_elections.len())];
-        let Seating { members, replaced, under_way, .. } = self.seating(earlier);
+        let seating = self.seating(earlier);
         let title = ("title", self.first.called.contest().title.as_str());
-        if let Some(other) = under_way {
+        if let Some(other) = seating.under_way {
             return Err(Problem::worded(Code::WrongPhase, "refusal-vacancy-under-way", &[title, ("election", &other.to_string())]));
         }
         let invalid = |id: &str, values: &[(&str, &str)]| Problem::worded(Code::InvalidDefinition, id, values).about("resigned");
-        if let Some(stranger) = resigned.iter().find(|name| members.iter().all(|member| member.name != **name)) {
+        if let Some(stranger) = resigned.iter().find(|name| seating.members.iter().all(|member| member.name != **name)) {
             return Err(invalid("refusal-vacancy-stranger", &[title, ("name", stranger)]));
         }
-        let (gone, sitting): (Vec<_>, Vec<_>) = members.into_iter().partition(|member| resigned.contains(&member.name));
+        let replaced = seating.replaced();
+        let is_explained = seating.is_explained_by(resigned);
+        let mut sitting = seating.members;
+        sitting.retain(|member| !resigned.contains(&member.name));
         let seats = self.first.seats.saturating_sub(count(&sitting));
-        if count(&gone) < replaced || (seats == 0 && replaced > 0) {
+        if !is_explained || (seats == 0 && replaced > 0) {
             return Err(invalid("refusal-vacancy-name-all", &[title, ("count", &replaced.to_string())]));
         }
         if seats == 0 {

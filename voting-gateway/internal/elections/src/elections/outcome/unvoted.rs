@@ -79,22 +79,13 @@ pub(crate) fn unopposed(election: &ElectionState, title: &str, place: usize, nom
     let description = election.wording(&Wording::Description).unwrap_or_default();
     let posts = posts_in(description, &election.definition().contests);
     let Some(post) = posts.iter().find(|post| post.title == title).or(posts.get(place)) else { return nominees };
-    let mut winners: Vec<String> = nominees.into_iter().filter(|name| post.elects(name)).collect();
-    let known: Vec<String> = winners.iter().flat_map(|name| post.parts(name)).collect();
-    let names = post.names.unwrap_or_default();
-    // The organiser may have added a sentence after the last name, but a name can have a full stop too.
-    let end = names.match_indices(". ").map(|(at, _)| at).find(|at| !is_initial(&names[..*at])).unwrap_or(names.len());
-    for name in post.listed(&names[..end]) {
-        if !name.is_empty() && !name.split(". ").all(|part| known.iter().any(|other| is_same_name(part, other))) {
-            winners.push(name.to_owned());
-        }
-    }
-    winners
+    post.winners(nominees)
 }
 
 /// Whether a text ends with an initial or a short title, such as `Dr`.
-fn is_initial(text: &str) -> bool {
-    text.rsplit(' ').next().is_some_and(|word| word.chars().count() < 3 || word == "Prof")
+fn ends_with_abbreviation(text: &str) -> bool {
+    const TITLES: [&str; 12] = ["Dr", "Dra", "Prof", "Rev", "Mr", "Mrs", "Ms", "Sr", "Sra", "Jr", "St", "Hr"];
+    text.rsplit([' ', '.', '-']).next().is_some_and(|word| word.chars().count() == 1 || TITLES.contains(&word))
 }
 
 fn translation<'a>(election: &'a ElectionState, title: &str, language: Language) -> Option<&'a str> {
@@ -196,6 +187,22 @@ impl<'a> Post<'a> {
         contests.iter().any(|contest| contest.title == self.title)
     }
 
+    /// Returns the `nominees` whom it still names, and then any other names in it.
+    fn winners(&self, nominees: Vec<String>) -> Vec<String> {
+        let mut winners: Vec<String> = nominees.into_iter().filter(|name| self.elects(name)).collect();
+        let known: Vec<String> = winners.iter().flat_map(|name| self.parts(name)).collect();
+        let names = self.names.unwrap_or_default();
+        // The organiser may have added a sentence after the last name, but a name can have a full stop too.
+        let ends_a_name = |text: &str| winners.iter().any(|name| text.ends_with(name.as_str())) || !ends_with_abbreviation(text);
+        let end = names.match_indices(". ").map(|(at, _)| at).find(|at| ends_a_name(&names[..*at])).unwrap_or(names.len());
+        for name in self.listed(&names[..end]) {
+            if !name.is_empty() && !name.split(". ").all(|part| known.iter().any(|other| is_same_name(part, other))) {
+                winners.push(name.to_owned());
+            }
+        }
+        winners
+    }
+
     /// Whether it elects somebody of this name.
     pub(super) fn elects(&self, name: &str) -> bool {
         let Some(names) = self.names else { return false };
@@ -237,6 +244,21 @@ mod tests {
     use voting_core::election::CountMethodId;
 
     use super::*;
+
+    #[test]
+    fn an_edited_sentence_names_its_own_winners() {
+        for (nominees, names, expected) in [
+            (&["Ada", "Bob"][..], "Ada", &["Ada"][..]),
+            (&["Bo Li"], "Bo Li. We thank him", &["Bo Li"]),
+            (&["Malcolm X"], "Malcolm X. We thank him", &["Malcolm X"]),
+            (&["Mrs. Smyth"], "Mrs. Smith", &["Mrs. Smith"]),
+            (&["Lee, Ada", "Bob"], "Lee, Ada and J. R. Ng", &["Lee, Ada", "J. R. Ng"]),
+        ] {
+            let description = elected(Language::ENGLISH, "Board", names);
+            let nominees = nominees.iter().map(ToString::to_string).collect();
+            assert_eq!(posts_in(&description, &[])[0].winners(nominees), expected);
+        }
+    }
 
     #[test]
     fn what_closing_writes_is_read_back_in_every_language() {
