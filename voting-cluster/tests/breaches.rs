@@ -77,7 +77,9 @@ async fn answer(withdrawn: &[u16]) -> Statement {
         nodes.push(Node::start(founder(&identity, index), seams).await.unwrap());
     }
 
-    let bytes = proposal(&identity, wiring.clock.now(), withdrawn).to_canonical();
+    // A block must be later than the genesis, which may be from this very millisecond.
+    let now = wiring.clock.now().saturating_add(Duration::from_millis(1));
+    let bytes = proposal(&identity, now, withdrawn).to_canonical();
     let answered = async {
         let mut resend = tokio::time::interval(RESEND_AFTER);
         loop {

@@ -104,12 +104,17 @@ mod tests {
     #[tokio::test]
     async fn the_public_form_gives_the_same_response() {
         let parts = async |response: Response| {
-            (response.status(), response.headers().clone(), response.into_body().into_string().await.unwrap())
+            let status = response.status();
+            let headers = response.headers().clone();
+            let body: serde_json::Value = response.into_body().into_json().await.unwrap();
+            (status, headers, body)
         };
         for (name, ..) in CODES {
             let code = Code::parse(name).unwrap();
-            let (own, public) = (problem::Problem::from(code).into_response(), Problem::from(code).into_response());
-            assert_eq!(parts(own).await, parts(public).await, "{name}");
+            let (status, headers, mut body) = parts(problem::Problem::from(code).into_response()).await;
+            // The released body has no room for these.
+            body.as_object_mut().unwrap().remove("translations");
+            assert_eq!((status, headers, body), parts(Problem::from(code).into_response()).await, "{name}");
         }
     }
 }
