@@ -947,7 +947,7 @@ async fn a_post_names_no_winner_whom_the_caller_may_not_see() {
     let olga = someone(&synod.gateway, "olga", Role::Organiser).await;
     let (path, held) = board_of_two(&synod).await;
     let (draft, _) = fill(&synod, &path, &held, &["Ada"]).await;
-    synod.ok(Method::PUT, &format!("{path}/team"), json!({"helpers": ["olga@example.com"]})).await;
+    synod.ok(Method::PUT, &format!("{path}/helpers"), json!({"helpers": ["olga@example.com"]})).await;
     synod.ok(Method::PUT, &format!("{}/visibility", path_of(&draft)), json!({"members_only": true})).await;
     let vacancies = format!("{path}/vacancies");
     expect_status(200, synod.gateway.get(&vacancies, Some(&olga)).await);
