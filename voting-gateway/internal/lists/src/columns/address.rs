@@ -18,7 +18,8 @@ pub(super) fn parse(cell: &str) -> Result<Option<Mailbox>, Kind> {
     if cell.is_empty() || NONE.contains(&cell.to_lowercase().as_str()) {
         return Ok(None);
     }
-    if cell.matches('@').count() > 1 {
+    // Without a separator between them, a second `@` is a typo in one address.
+    if cell.split(is_separator).filter(|word| word.contains('@')).count() > 1 {
         return Err(Kind::SeveralAddresses);
     }
     let with_name = |open: char, close: char| cell.strip_suffix(close).and_then(|cell| cell.rsplit_once(open));
@@ -30,6 +31,10 @@ pub(super) fn parse(cell: &str) -> Result<Option<Mailbox>, Kind> {
     let address = address.get(..7).filter(|begin| begin.eq_ignore_ascii_case("mailto:")).map_or(address, |_| &address[7..]);
     let address = normalized(address).ok_or(Kind::Address)?;
     Ok(Some(Mailbox { address, name: Some(name.to_owned()).filter(|name| !name.is_empty()) }))
+}
+
+fn is_separator(letter: char) -> bool {
+    letter.is_whitespace() || matches!(letter, ',' | ';' | '/' | '|' | '<' | '(')
 }
 
 /// Returns the stored form of an address.
@@ -77,7 +82,12 @@ mod tests {
         for cell in ["ann", "ann@host", "ann@example,org", "a b@example.org", "ann@example..org", "Ann Lee <ann>", "é @c.de"] {
             assert_eq!(parse(cell), Err(Kind::Address), "{cell}");
         }
-        assert_eq!(parse("ann@example.org, ben@example.org"), Err(Kind::SeveralAddresses));
+        for cell in ["ben@@example", "ben@@example.org", "ben@lee@example.org"] {
+            assert_eq!(parse(cell), Err(Kind::Address), "{cell}");
+        }
+        for cell in ["ann@example.org, ben@example.org", "ann@example.org/ben@example.org", "ann@example.org<ben@example.org>"] {
+            assert_eq!(parse(cell), Err(Kind::SeveralAddresses), "{cell}");
+        }
     }
 
     proptest! {
