@@ -118,6 +118,10 @@ async fn unusable_settings_are_refused_and_say_why() {
         let (status, problem) = save(&club, &settings, Some(PASSWORD)).await;
         assert!(status == 422 && problem["detail"].as_str().unwrap().contains(words), "{problem}");
     }
+    let mut settings = settings(&server);
+    settings["sender"] = json!("Schachverein");
+    let (_, problem) = save(&club, &settings, Some(PASSWORD)).await;
+    assert!(problem["translations"]["de"].as_str().unwrap().starts_with("„Schachverein“ ist kein gültiger Absender."), "{problem}");
     assert_eq!(club.get("/mail/setup").await["source"], "nowhere");
     club.gateway.stop().await;
 }

@@ -217,9 +217,11 @@ async fn failures_are_retried_by_the_clock_and_reported_and_a_backup_keeps_them(
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_routes_page_their_lists_keep_their_limits_and_show_no_secret_twice() {
     let (gateway, mut receiver) = (Gateway::start().await, Receiver::start().await);
-    gateway.state.allow_private_webhooks();
     let admin = gateway.login("admin").await;
     let post = async |path: &str, body: Value| gateway.post(path, Some(&admin), body).await;
+    let (_, refused) = post("/webhooks", json!({"url": receiver.url})).await;
+    assert!(refused["translations"]["de"].as_str().unwrap().starts_with("Diese Adresse führt in ein privates"), "{refused}");
+    gateway.state.allow_private_webhooks();
     for (body, field) in [(json!({"url": "club"}), "url"), (json!({"url": receiver.url, "secret": "whsec_c2hvcnQ="}), "secret")] {
         let (status, refused) = post("/webhooks", body).await;
         assert_eq!((status, &refused["field"]), (422, &json!(field)), "{refused}");

@@ -243,7 +243,11 @@ impl Inner {
                     let _ = stream.set_nodelay(true); // a failure only adds latency
                     AsyncSmtpConnection::connect_with_transport(Box::new(stream), &self.hello).await
                 };
-                connected.map_err(|error| closed("cannot be reached", &error))
+                connected.map_err(|error| match error.status() {
+                    // It has answered, and its own words say why it refuses.
+                    Some(_) => PostError::Closed(format!("{server}:{port}: {}", reply_text(&error))),
+                    None => closed("cannot be reached", &error),
+                })
             };
             let greeted = timeout(GREETING_TIMEOUT, greeted).await;
             let mut connection = greeted.map_err(|_| closed("does not answer", &advice_on_silence(*port)))??;
@@ -463,6 +467,19 @@ mod tests {
         for advice in [465, 587, 2525].map(advice_on_silence) {
             assert_eq!((Cause::of(advice), crate::cause::codes_in(advice)), (Cause::Other, String::new()), "{advice}");
         }
+    }
+
+    #[tokio::test]
+    async fn a_greeting_that_refuses_is_quoted() {
+        use tokio::io::AsyncWriteExt as _;
+
+        let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let port = listener.local_addr().unwrap().port();
+        let postman = SmtpPostman::new(&SmtpSettings { port: Some(port), ..settings("none", "127.0.0.1") }).unwrap();
+        let greeted = tokio::spawn(async move { postman.check_connection().await });
+        let (mut server, _) = listener.accept().await.unwrap();
+        server.write_all(b"554 5.7.1 No service\r\n").await.unwrap();
+        assert_eq!(greeted.await.unwrap().unwrap_err().to_string(), format!("127.0.0.1:{port}: 554 5.7.1 No service"));
     }
 
     fn settings(security: &str, server: &str) -> SmtpSettings {

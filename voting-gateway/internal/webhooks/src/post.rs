@@ -13,7 +13,7 @@ use url::Url;
 use voting_api::WebhookAttempt;
 use voting_client::transport::{parse_url, root_cause, with_tls};
 use voting_core::time::Timestamp;
-use voting_gateway_base::outbound::Rule;
+use voting_gateway_base::outbound::{AddressRefusal, Rule};
 use voting_gateway_base::store::to_json;
 
 use crate::address;
@@ -25,13 +25,32 @@ const REQUEST_TIMEOUT: Duration = Duration::from_secs(15);
 /// The part of an error that is kept. A certificate can put its own words into it.
 const MAX_ERROR_CHARS: usize = 300;
 
-/// Returns the addresses that a URL leads to, or why no webhook may go there.
-pub(crate) async fn locate(url: &Url, allows_private: bool) -> Result<Vec<SocketAddr>, String> {
+/// Why no webhook may go to a URL.
+pub(crate) struct Barred {
+    pub(crate) reason: String,
+    /// The id of the reason in other languages.
+    pub(crate) translation: &'static str,
+}
+
+impl From<AddressRefusal> for Barred {
+    fn from(refusal: AddressRefusal) -> Self {
+        let translation = match refusal {
+            AddressRefusal::NotFound => "reason-webhook-host",
+            AddressRefusal::Private(_) => "reason-webhook-private",
+            AddressRefusal::Plain => "reason-webhook-plain",
+        };
+        Self { reason: refusal.to_string(), translation }
+    }
+}
+
+/// Returns the addresses that a URL leads to.
+pub(crate) async fn locate(url: &Url, allows_private: bool) -> Result<Vec<SocketAddr>, Barred> {
     // This refuses HTTPS in a build without TLS.
-    parse_url(&url.origin().ascii_serialization()).map_err(|error| error.to_string())?;
+    parse_url(&url.origin().ascii_serialization())
+        .map_err(|error| Barred { reason: error.to_string(), translation: "reason-webhook-tls" })?;
     let rule = Rule { is_https: url.scheme() == "https", allows_private, setting: "private_webhooks" };
     let (host, port) = (url.host_str().unwrap_or_default(), url.port_or_known_default().unwrap_or_default());
-    rule.locate(host, port).await.map_err(|refusal| refusal.to_string())
+    Ok(rule.locate(host, port).await?)
 }
 
 /// Makes one attempt. `now` is the time that is signed.
@@ -67,7 +86,7 @@ fn retry_after(headers: &HeaderMap, now: Timestamp) -> Option<Duration> {
 
 async fn request(to: &Destination, delivery: &Delivery, allows_private: bool, now: Timestamp) -> Result<Response, String> {
     let url = address::parse(&to.url)?;
-    let addresses = locate(&url, allows_private).await?;
+    let addresses = locate(&url, allows_private).await.map_err(|barred| barred.reason)?;
     let client = client_for(url.clone(), addresses).await?;
     let (body, seconds) = (to_json(&delivery.payload).map_err(|error| error.to_string())?, now.as_millis() / 1_000);
     let signatures: Vec<String> = to.secrets(now).iter().map(|secret| secret.sign(&delivery.id, seconds, &body)).collect();

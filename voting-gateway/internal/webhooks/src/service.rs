@@ -89,7 +89,7 @@ impl Webhooks {
             None => new_secret()?,
         };
         let located = post::locate(&url, self.allows_private()).await;
-        located.map_err(|reason| invalid("url", reason.clone()).translated("reason-webhook-host", &[("cause", &reason)]))?;
+        located.map_err(|barred| invalid("url", barred.reason).translated(barred.translation, &[]))?;
 
         // The id follows from the URL, so that two requests at once cannot add it twice.
         let Digest(digest) = Digest::of_parts("voting/webhook-endpoint/v1", &[&self.key, url.as_str().as_bytes()]);

@@ -48,6 +48,18 @@ fn invalid(reason: impl ToString) -> Problem {
     Problem::new(Code::InvalidMailSetup, reason.to_string())
 }
 
+fn unusable(error: &SmtpSettingsError) -> Problem {
+    let (id, value) = match error {
+        SmtpSettingsError::Sender(sender) => ("reason-mail-sender", sender.as_str()),
+        SmtpSettingsError::Host(server) => ("reason-mail-host", server.as_str()),
+        SmtpSettingsError::InClear(server) => ("reason-mail-in-clear", server.as_str()),
+        SmtpSettingsError::TimeZone(zone) => ("reason-mail-zone", zone.as_str()),
+        SmtpSettingsError::NoLogin => ("reason-mail-login", ""),
+        _ => return invalid(error),
+    };
+    invalid(error).translated(id, &[("value", value)])
+}
+
 fn random_hex() -> Result<String, Problem> {
     Ok(HEXLOWER.encode(&random_bytes::<32>().map_err(Problem::internal)?))
 }
@@ -152,7 +164,7 @@ impl Mail {
         if stored.settings.certificates.as_ref().is_some_and(|text| !text.contains("-----BEGIN CERTIFICATE-----")) {
             return Err(Problem::worded(Code::InvalidMailSetup, "refusal-mail-certificate", &[]));
         }
-        self.post_of(&stored).map_err(invalid)?;
+        self.post_of(&stored).map_err(|error| unusable(&error))?;
         self.vault().save(&stored, None, unchanged).await?;
         Ok(self.start_afresh().await?)
     }
