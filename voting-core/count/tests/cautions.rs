@@ -23,7 +23,7 @@ fn labels_are_read_back_as_they_came_out() {
     let rules = limited(limit.clone(), &["Acme", "Dyno", "Acme"]);
     assert_eq!(
         english(&rules.sentences(&board(), true))[1],
-        "The candidates by “firm”: Acme (Ada and Cyd) and Dyno (Bob). Dee does not have this label. \
+        "The candidates by “firm”: Acme (Ada and Cyd) and Dyno (Bob). The rules do not record this label for Dee. \
          The rules name “firm: Bolt” and “firm: Core”, which no candidate has."
     );
     assert_eq!(

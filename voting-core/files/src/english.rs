@@ -7,14 +7,17 @@ macro_rules! message {
     ("flaw-at-key") => { &voting_count::internal::Message { id: "flaw-at-key", english: "`{key}`: {reason}" } };
     ("flaw-at-line") => { &voting_count::internal::Message { id: "flaw-at-line", english: "line {line}: {reason}" } };
     ("flaw-at-line-and-key") => { &voting_count::internal::Message { id: "flaw-at-line-and-key", english: "line {line}, `{key}`: {reason}" } };
+    ("flaw-backslash") => { &voting_count::internal::Message { id: "flaw-backslash", english: "a backslash must be written twice; in the name of a file, use / instead" } };
     ("flaw-choices") => { &voting_count::internal::Message { id: "flaw-choices", english: "choose one of: {choices}" } };
     ("flaw-choices-near") => { &voting_count::internal::Message { id: "flaw-choices-near", english: "did you mean \"{near}\"? If not, choose one of: {choices}" } };
     ("flaw-column-twice") => { &voting_count::internal::Message { id: "flaw-column-twice", english: "two columns are called `{label}`" } };
+    ("flaw-curly") => { &voting_count::internal::Message { id: "flaw-curly", english: "{mark} is a curly quotation mark: use the straight one, \". Word processors put these in, so edit the file in a plain text editor" } };
     ("flaw-file-noes") => { &voting_count::internal::Message { id: "flaw-file-noes", english: "this file does not say who voted no; it needs a column for each candidate, with yes or no in its cells" } };
     ("flaw-file-size") => { &voting_count::internal::Message { id: "flaw-file-size", english: "a file of rules can have at most {most} MiB" } };
     ("flaw-file-turnout") => { &voting_count::internal::Message { id: "flaw-file-turnout", english: "a table of totals does not say how many people voted, so it cannot show a quorum" } };
     ("flaw-file-weights") => { &voting_count::internal::Message { id: "flaw-file-weights", english: "these rules count every voter once, but the ballots are to be weighted" } };
     ("flaw-give-label") => { &voting_count::internal::Message { id: "flaw-give-label", english: "give the label to those whom it is meant for (in a table, the heading must be exactly that), or remove the rule" } };
+    ("flaw-hard-space") => { &voting_count::internal::Message { id: "flaw-hard-space", english: "this is a non-breaking space: type an ordinary one. Word processors put these in, so edit the file in a plain text editor" } };
     ("flaw-idle-condition") => { &voting_count::internal::Message { id: "flaw-idle-condition", english: "this condition would apply to nobody" } };
     ("flaw-idle-exception") => { &voting_count::internal::Message { id: "flaw-idle-exception", english: "this exception would apply to nobody" } };
     ("flaw-idle-maximum") => { &voting_count::internal::Message { id: "flaw-idle-maximum", english: "no candidate has `{label}={value}`, so this maximum would apply to nobody; {advice}" } };
@@ -37,7 +40,7 @@ macro_rules! message {
     ("flaw-no-key-near") => { &voting_count::internal::Message { id: "flaw-no-key-near", english: "there is no such key; did you mean `{near}`?" } };
     ("flaw-no-key-write") => { &voting_count::internal::Message { id: "flaw-no-key-write", english: "there is no such key; write {example}" } };
     ("flaw-no-label") => { &voting_count::internal::Message { id: "flaw-no-label", english: "no candidate has the label `{label}`, so {effect}; {advice}" } };
-    ("flaw-no-method") => { &voting_count::internal::Message { id: "flaw-no-method", english: "{error}" } };
+    ("flaw-no-method") => { &voting_count::internal::Message { id: "flaw-no-method", english: "there is no method \"{word}\"; {advice}" } };
     ("flaw-no-rows") => { &voting_count::internal::Message { id: "flaw-no-rows", english: "the table has headings, but no candidates below them" } };
     ("flaw-no-value") => { &voting_count::internal::Message { id: "flaw-no-value", english: "no candidate has `{item}`, so {effect}; {advice}" } };
     ("flaw-not-expected") => { &voting_count::internal::Message { id: "flaw-not-expected", english: "this must be {error}" } };

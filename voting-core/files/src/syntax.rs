@@ -10,12 +10,14 @@ pub mod words;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+use voting_count::internal::Cause;
+
 pub use self::tidy::tidy;
+use crate::english::message;
 
 /// The message for a key that a table of TOML has twice.
 pub const TWICE: &str = "this key appears twice";
 const TOO_DEEP: &str = "too many lists and tables are inside each other";
-const BACKSLASH: &str = "a backslash must be written twice; in the name of a file, use / instead";
 
 /// Where a value and its parts stand, in bytes.
 #[derive(Debug, Default)]
@@ -47,30 +49,31 @@ pub struct Flaw {
     /// Where it is, in bytes.
     pub span: Range<usize>,
     /// What is wrong, and how to mend it.
-    pub message: String,
+    pub cause: Cause,
 }
 
 impl Flaw {
+    /// Takes a message that exists only in English.
+    fn in_english(span: Range<usize>, detail: &str) -> Self {
+        Self { span, cause: message!("flaw-syntax").with("detail", detail) }
+    }
+
     /// Takes a parser's error. The parsers do not know what a word processor does to a file, so that is looked for first.
     fn new(text: &str, span: Range<usize>, message: &str) -> Self {
         if message.contains("recurs") {
-            return Self { span, message: TOO_DEEP.to_owned() };
+            return Self::in_english(span, TOO_DEEP);
         }
         if message.contains("escape") || message.contains("unicode value") {
-            return Self { span, message: BACKSLASH.to_owned() };
+            return Self { span, cause: message!("flaw-backslash").into() };
         }
         let (before, _) = text.split_at(text.floor_char_boundary(span.start));
         let start = before.rfind('\n').map_or(0, |at| at + 1);
         let Some((at, letter)) = typographic(text.get(start..).and_then(|rest| rest.lines().next()).unwrap_or_default()) else {
-            return Self { span, message: message.to_owned() };
+            return Self::in_english(span, message);
         };
-        let cause = if letter == '\u{a0}' {
-            "this is a non-breaking space: type an ordinary one".to_owned()
-        } else {
-            format!("{letter} is a curly quotation mark: use the straight one, \"")
-        };
-        let message = format!("{cause}. Word processors put these in, so edit the file in a plain text editor");
-        Self { span: start + at..start + at + letter.len_utf8(), message }
+        let cause =
+            if letter == '\u{a0}' { message!("flaw-hard-space").into() } else { message!("flaw-curly").with("mark", letter) };
+        Self { span: start + at..start + at + letter.len_utf8(), cause }
     }
 }
 

@@ -13,13 +13,13 @@ fn a_small_file_of_very_many_tables_is_refused_before_it_is_parsed() {
     assert!(error.contains(TOO_MANY), "{error}");
     // The parser carries on after each of these, so none may hide the rest.
     for start in ["a = \"open\n", "a = b\"\"\"\n", "# \"\"\"\n", "a = '\\'\n", "a = \"\"\"\\\"\"\"\"\"\"\n", "a = \"\\\n"] {
-        assert!(toml::parse(&format!("{start}{dotted}")).unwrap_err().message.contains(TOO_MANY), "{start}");
+        assert!(toml::parse(&format!("{start}{dotted}")).unwrap_err().cause.to_string().contains(TOO_MANY), "{start}");
     }
     for text in [format!("a = [{}]", "1,".repeat(500_000)), format!("a = [{}]", "{a=1},".repeat(150_000)), "\n".repeat(4_000_000)] {
-        assert!(toml::parse(&text).unwrap_err().message.contains(TOO_MANY));
+        assert!(toml::parse(&text).unwrap_err().cause.to_string().contains(TOO_MANY));
     }
     let nested = format!("{{\"a\":[{}1]}}", "{\"a\":[1]},".repeat(100_000));
-    assert!(json::parse(&nested).unwrap_err().message.contains(TOO_MANY));
+    assert!(json::parse(&nested).unwrap_err().cause.to_string().contains(TOO_MANY));
 }
 
 #[test]

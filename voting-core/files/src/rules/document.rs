@@ -61,9 +61,7 @@ impl RulesFile {
         let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
         let line = |at: usize| 1 + text.bytes().take(at).filter(|byte| *byte == b'\n').count() as u64;
         let parsed = if text.trim_start().starts_with('{') { syntax::json::parse(&text) } else { syntax::toml::parse(&text) };
-        let (document, root) = parsed.map_err(|Flaw { span, message }| {
-            RulesFileError::new(message!("flaw-syntax").with("detail", message)).at(line(span.start))
-        })?;
+        let (document, root) = parsed.map_err(|Flaw { span, cause }| RulesFileError::new(cause).at(line(span.start)))?;
         Self::from_json(&document).map_err(|error| {
             let steps = error.field().unwrap_or_default().split(['.', '[', ']']).filter(|step| !step.is_empty());
             match root.find(&steps.map(str::to_owned).collect::<Vec<_>>()) {
@@ -92,6 +90,10 @@ impl RulesFile {
             if label.is_number() || label.is_boolean() {
                 *label = label.to_string().into();
             }
+        }
+        // Serde would keep only the English of this error.
+        if let Some(Value::String(method)) = question.get("method") {
+            method.parse::<MethodName>().map_err(|error| RulesFileError::new(error.explanation()).of_field("method"))?;
         }
         let Question { name, method, seats, marks, points, unranked, by_head, motion } = typed(question)?;
         let file = Self { name, method, seats, marks, points, unranked, by_head, motion, bylaws: typed(bylaws)? };
@@ -194,7 +196,6 @@ fn reworded(message: &str, field: &str, is_at_top: bool) -> Cause {
     if !found.starts_with("invalid ") {
         // Of a type's own error, serde keeps only the text. The key tells which type it was.
         let refused = match field.rsplit('.').next() {
-            Some("method") => message!("flaw-no-method"),
             Some("needs" | "bar") => message!("flaw-no-bar"),
             _ => message!("flaw-unreadable"),
         };

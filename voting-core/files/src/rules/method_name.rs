@@ -7,8 +7,10 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use thiserror::Error;
 use voting_count::CountMethodId;
 use voting_count::bylaws::FurtherMethod;
+use voting_count::internal::Cause;
 
-use crate::syntax::words::{choices, cut};
+use crate::english::message;
+use crate::syntax::words::{advice_on_choice, cut};
 
 /// A count method. One that both kinds have, such as D'Hondt, is [`MethodName::Usual`].
 ///
@@ -23,8 +25,15 @@ pub enum MethodName {
 
 /// No method has this name.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
-#[error("there is no method \"{}\"; {}", .0, choices(.0, &MethodName::all().into_iter().map(MethodName::as_str).collect::<Vec<_>>()))]
+#[error("{}", self.explanation())]
 pub struct UnknownMethod(String);
+
+impl UnknownMethod {
+    pub(super) fn explanation(&self) -> Cause {
+        let known: Vec<_> = MethodName::all().into_iter().map(MethodName::as_str).collect();
+        message!("flaw-no-method").with("word", &self.0).with_part("advice", advice_on_choice(&self.0, &known))
+    }
+}
 
 impl MethodName {
     /// Returns every method once.

@@ -18,7 +18,7 @@ pub fn parse(text: &str) -> Result<(Value, Spot), Flaw> {
     let mut scanner = Scanner { text, at: 0, repeated: None };
     let root = scanner.spot();
     match scanner.repeated {
-        Some(span) => Err(Flaw { span, message: "this key appears twice, with different values; keep one".to_owned() }),
+        Some(span) => Err(Flaw::in_english(span, "this key appears twice, with different values; keep one")),
         None => Ok((value, root)),
     }
 }

@@ -21,7 +21,7 @@ pub(super) fn check(text: &str, assignment: u8) -> Result<(), Flaw> {
         memory += cost;
         if memory > MAX_MEMORY {
             let at = text.floor_char_boundary(text.len() - rest.len());
-            return Err(Flaw { span: at..at, message: TOO_MANY.to_owned() });
+            return Err(Flaw::in_english(at..at, TOO_MANY));
         }
         rest = rest.get(length..).unwrap_or_default();
     }

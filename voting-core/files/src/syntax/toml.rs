@@ -66,7 +66,7 @@ fn table(text: &str, table: &DeTable<'_>, span: Range<usize>, depth: usize) -> R
 }
 
 fn converted(text: &str, item: &Spanned<DeValue<'_>>, depth: usize) -> Result<(Value, Spot), Flaw> {
-    let wrong = |message: &str| Flaw { span: item.span(), message: message.to_owned() };
+    let wrong = |message: &str| Flaw::in_english(item.span(), message);
     if depth > MAX_DEPTH {
         return Err(wrong(TOO_DEEP));
     }

@@ -43,7 +43,8 @@ impl Source {
         let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
         let is_json = text.trim_start().starts_with('{') || file.extension().is_some_and(|end| end.eq_ignore_ascii_case("json"));
         let parsed = if is_json { syntax::json::parse(&text) } else { syntax::toml::parse(&text) };
-        let (mut value, root) = parsed.map_err(|Flaw { span, message }| {
+        let (mut value, root) = parsed.map_err(|Flaw { span, cause }| {
+            let message = cause.to_string();
             let hint = if message == syntax::TWICE { "; each further question begins with a line [[contests]]" } else { "" };
             mistake_in(file, &text, span, format!("{message}{hint}"))
         })?;

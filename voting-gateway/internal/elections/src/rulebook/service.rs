@@ -116,4 +116,15 @@ mod tests {
         assert_eq!(problem.detail(), "line 2, `seat`: there is no such key; did you mean `seats`?");
         assert_eq!(problem.sentences()["de"], "Zeile 2, „seat“: Diesen Schlüssel gibt es nicht. Meinten Sie „seats“?");
     }
+
+    #[test]
+    fn curly_quotation_marks_and_misspelt_methods_are_explained_in_german() {
+        for (text, words) in [
+            ("method = “schulze”", "Zeile 1: “ ist ein typografisches Anführungszeichen."),
+            ("method = \"schultze\"", "Das Verfahren „schultze“ gibt es nicht. Meinten Sie „schulze“?"),
+        ] {
+            let sentences = unreadable("text", &RulesFile::read(text.as_bytes()).unwrap_err()).sentences();
+            assert!(sentences["de"].contains(words), "{sentences:?}");
+        }
+    }
 }
