@@ -8,9 +8,9 @@ use super::figures::Figures;
 use crate::one_line;
 
 pub(super) fn text(blocks: &[Block<'_>], organisation: &OrganisationProfile, language: Language) -> String {
-    let mut paragraphs: Vec<String> = blocks.iter().map(block).collect();
+    let mut paragraphs: Vec<String> = blocks.iter().map(|one| block(one, language)).collect();
     let Footer { sender, links } = Footer::of(organisation, language);
-    let links = links.into_iter().map(|(label, url)| format!("{label}: {url}"));
+    let links = links.into_iter().map(|(label, url)| labelled(&label, &url, language));
     let footer: Vec<String> = sender.into_iter().chain(links).collect();
     if !footer.is_empty() {
         paragraphs.push(format!("-- \n{}", footer.join("\n"))); // how mail programs know a signature
@@ -18,23 +18,28 @@ pub(super) fn text(blocks: &[Block<'_>], organisation: &OrganisationProfile, lan
     paragraphs.join("\n\n")
 }
 
-fn block(block: &Block<'_>) -> String {
+fn block(block: &Block<'_>, language: Language) -> String {
     match block {
         Block::Paragraph(spans) => spelled(spans),
         Block::Heading(heading) => format!("{heading}\n{}", "-".repeat(heading.chars().count())),
         Block::Item { title, spans } if spans.is_empty() => title.clone(),
         Block::Item { title, spans } => format!("{title}\n{}", spelled(spans)),
         Block::Deadline(sentence) => sentence.clone(),
-        Block::Button { link, label, .. } => format!("{label}:\n{link}"),
+        Block::Button { link, label, .. } => format!("{}\n{link}", labelled(label, "", language)),
         Block::Figures(Figures { title, wording, outcome, columns: [_, unit], rows, explanations, note, rule, own_rules }) => {
-            let unit = (!rows.is_empty()).then(|| format!("{unit}:"));
-            let rows = rows.iter().map(|row| format!("- {}: {}", row.name, row.votes));
+            let unit = (!rows.is_empty()).then(|| labelled(unit, "", language));
+            let rows = rows.iter().map(|row| format!("- {}", labelled(&row.name, &row.votes, language)));
             let below = explanations.iter().chain([note, rule]).chain(own_rules).filter(|line| !line.is_empty()).cloned();
             let above = [title, wording, outcome].into_iter().filter(|line| !line.is_empty()).cloned();
             let lines: Vec<_> = above.chain(unit).chain(rows).chain(below).collect();
             lines.join("\n")
         }
     }
+}
+
+/// French has a space before the colon. The value may be empty.
+fn labelled(label: &str, value: &str, language: Language) -> String {
+    language.say("format-labelled", &[("label", label), ("value", value)]).trim_end().to_owned()
 }
 
 fn spelled(spans: &[Span]) -> String {
@@ -62,5 +67,19 @@ impl Footer {
             sender: (!address.is_empty()).then(|| lines.join(", ")),
             links: links.map(|(label, url)| (language.text(label), one_line(url))).collect(),
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::template::figures::Row;
+
+    #[test]
+    fn french_has_a_space_before_each_colon() {
+        let french = Language::all().find(|language| language.tag() == "fr").unwrap();
+        let rows = vec![Row { name: "Pour".to_owned(), votes: "5".to_owned(), has_won: true }];
+        let figures = Figures { columns: [String::new(), "Voix".to_owned()], rows, ..Figures::default() };
+        assert_eq!(block(&Block::Figures(&figures), french), "Voix\u{a0}:\n- Pour\u{a0}: 5");
     }
 }
