@@ -339,7 +339,8 @@ mod tests {
         for weight in [1, 5] {
             let account = counted(&motion, Roll { voters: 10, weight: Some(50) }, &[(Some(0), weight), (None, weight)]);
             let text = options_table(&account) + &Wording(&account).lines() + &rules(&motion, &Terms::default(), 0).concat();
-            assert!(text.contains("Abstentions") && !text.to_lowercase().contains("blank") && !text.contains("Abstain"), "{text}");
+            assert_eq!(text.matches("Abstentions").count(), 1, "{text}");
+            assert!(!text.to_lowercase().contains("blank") && !text.contains("Abstain"), "{text}");
         }
     }
 

@@ -55,7 +55,8 @@ fn a_motion_states_its_rule_and_is_carried_at_exactly_three_quarters_by_head() {
 
     let bundle = admin.export(&id);
     for command in [&["elections", "results", id.as_str()][..], &["verify", bundle.as_str()]] {
-        let result = admin.run(command).exits(0).says("Ballots: 5\nAbstentions: 1").says("The motion is carried.");
+        let result = admin.run(command).exits(0).says("Ballots: 5\n").says("The motion is carried.");
+        assert!(result.stdout.lines().any(|line| line.split_whitespace().eq(["Abstentions", "1"])), "{result:?}");
         let result = result.says("Rule: At least three quarters of the votes cast").says("Majority needed: 3");
         assert!(!result.stdout.to_lowercase().contains("elected") && !result.stdout.contains("plurality"), "{result:?}");
     }

@@ -119,9 +119,9 @@ impl Counted<'_> {
         let account = self.account;
         let figure = |id: &str, units: u64| self.language.labelled(id, &self.votes(units));
         let mut lines = Vec::new();
-        if account.blank > 0 {
-            let label = if account.kind == QuestionKind::Motion { "result-abstentions" } else { "result-blank" };
-            lines.push(figure(label, account.blank));
+        // A motion's abstentions are a row of its table.
+        if account.blank > 0 && account.kind != QuestionKind::Motion {
+            lines.push(figure("result-blank", account.blank));
         }
         if account.invalid > 0 {
             lines.push(figure("minutes-question-invalid", account.invalid));
