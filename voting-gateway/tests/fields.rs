@@ -59,6 +59,11 @@ async fn every_refusal_names_the_field_and_the_limit() {
         let (_, problem) = gateway.post("/elections", Some(&admin), new).await;
         let got = (problem["code"].as_str(), problem["field"].as_str(), problem["limit"].as_u64());
         assert_eq!(got, (Some("invalid_definition"), Some(field), limit), "{problem}");
+        if field == "end_date" || field.ends_with("tie_order") {
+            let sentences = &problem["translations"];
+            assert!(!sentences["en"].as_str().unwrap().to_lowercase().starts_with(field), "{problem}");
+            assert!(sentences["de"].is_string(), "{problem}");
+        }
     }
     gateway.stop().await;
 }

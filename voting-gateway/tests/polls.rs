@@ -77,6 +77,8 @@ async fn a_refusal_leaves_no_election() {
         assert_eq!(gateway.post("/polls", Some(&admin), request.clone()).await.1["code"], code, "{request}");
         assert_eq!(elections(&gateway, &admin).await, 0, "{request}");
     }
+    let (_, problem) = gateway.post("/polls", Some(&admin), poll(&["Pizza", "Sushi"], "Ben\nLee, Ann\nCy\nDi")).await;
+    assert!(text(&problem["detail"]).starts_with("line 2 has a comma"), "{problem}");
     // The key of an attempt whose draft was deleted leads to the same refusal, and not to that draft.
     for _ in 0..2 {
         let request = gateway.http.post(gateway.url("/polls")).bearer_auth(&admin).header("idempotency-key", "heavy");

@@ -19,6 +19,10 @@ reason-question-unsealable = Frage { $number } lässt sich so nicht verschlüsse
 
 refusal-answer-twice = Die Antwort „{ $answer }“ kommt zweimal vor, ihre Stimmen würden sich aufteilen. Entfernen Sie eine.
 refusal-answer-abstains = Entfernen Sie die Antwort für Enthaltungen. Sie würde wie jede andere zählen und könnte gewinnen oder eine Mehrheit verhindern. Ein leerer Stimmzettel ist immer möglich.
+refusal-names-or-table = Zeile { $line } enthält ein Komma, ein Semikolon, einen Tabulator oder ein Anführungszeichen. Die Liste wird deshalb als Tabelle gelesen, doch keine Spalte enthält E-Mail-Adressen oder Mitgliedsnummern. Schreiben Sie in jede Zeile einen Namen ohne diese Zeichen, etwa „Anna Berg“, oder nennen Sie eine Spalte „E-Mail“ oder „Mitgliedsnummer“.
+refusal-tie-order-stranger = „{ $name }“ steht in der Reihenfolge für Stimmengleichheit, aber nicht auf dem Stimmzettel.
+refusal-tie-order-incomplete = Die Reihenfolge für Stimmengleichheit muss alle genau einmal nennen, auch „{ $name }“.
+refusal-time-missing = Eine Abstimmung zu festen Zeiten braucht einen Beginn und ein Ende.
 refusal-too-many-rules = Die Organisation hat schon { $most } Regelwerke gespeichert. Löschen oder ersetzen Sie eines.
 refusal-post-exhausted = Für dieses Amt gab es schon zu viele Wahlen.
 refusal-post-unknown = Dieses Amt gibt es nicht, oder ein weiterer Wahlgang steht noch aus.

@@ -764,7 +764,7 @@ impl ElectionsApi {
         let timing = Timing::from(new.timing.unwrap_or(if has_no_dates { TimingRule::Officer } else { TimingRule::Fixed }));
         let time = |field: &str, text: &str, none: Timestamp| match (text, timing) {
             ("", Timing::Officer) => Ok(none),
-            ("", Timing::Fixed) => Err(Problem::invalid_at(field, format!("{field} is missing; fixed timing needs it"))),
+            ("", Timing::Fixed) => Err(Problem::worded(Code::InvalidDefinition, "refusal-time-missing", &[]).about(field)),
             _ => text.parse::<Timestamp>().map_err(|error| Problem::invalid_field(field, error)),
         };
         let contests = match (new.contests, new.candidates) {
@@ -804,8 +804,8 @@ impl ElectionsApi {
             definition.check_under(&terms)?;
         }
         if definition.timing == Timing::Fixed && definition.closes_at <= self.0.clock.now() {
-            let detail = format!("end_date {} has passed", definition.closes_at);
-            return Err(Problem::invalid_at("end_date", detail).translated("reason-end-passed", &[]));
+            let reason = format!("the end, {}, has passed", definition.closes_at);
+            return Err(Problem::invalid_field("end_date", reason).translated("reason-end-passed", &[]));
         }
         Ok(Charter { definition, terms })
     }

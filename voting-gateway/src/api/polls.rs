@@ -19,7 +19,8 @@ use voting_gateway_accounts::auth::scopes::{REQUIRED_SCOPE, TokenScope};
 use voting_gateway_base::audit::note_about;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_elections::elections::preconditions::check_voters;
-use voting_gateway_lists::columns::{ParsedList, PlainList, read_lines};
+use voting_gateway_lists::columns::{ParsedList, PlainList, first_table_line, read_lines};
+use voting_gateway_lists::issue;
 use voting_gateway_mail::template::{Kind, Language};
 use voting_gateway_mailings::mail::queue::Mailing;
 use voting_gateway_rolls::roll::{List, Unlisted, are_weights_telling};
@@ -227,7 +228,7 @@ impl PollsApi {
         };
         let bytes =
             STANDARD.decode(file).map_err(|error| Problem::new(Code::InvalidRequest, format!("`list` is not Base64: {error}")))?;
-        let (plain, bytes) = blocking(move || (read_lines(&bytes), bytes)).await?;
+        let (plain, table_line, bytes) = blocking(move || (read_lines(&bytes), first_table_line(&bytes), bytes)).await?;
         let (people, notes, table) = match plain {
             Some(PlainList { people, heading, table }) => {
                 let mut notes = Vec::new();
@@ -246,6 +247,12 @@ impl PollsApi {
                 .await?
             }
         };
+        // `Lee, Ann` may be one person or two, so it is not guessed at.
+        if let Some(line) = table_line
+            && people.issues.iter().any(|issue| issue.kind == issue::Kind::NoColumn)
+        {
+            return Err(Problem::worded(Code::InvalidVoters, "refusal-names-or-table", &[("line", &line.to_string())]));
+        }
         if !people.issues.is_empty() {
             return Err(people.refusal());
         }
@@ -394,6 +401,10 @@ fn election_of(poll: &NewPoll) -> Result<NewElection, Problem> {
 fn note(code: &str, value: &str, other: &str, count: u64) -> ListFinding {
     let id = format!("note-{}", code.replace('_', "-"));
     let message = Language::ENGLISH.counted(&id, &[("count", count)], &[("value", value), ("other", other)]);
+    warning(code, value, other, count, message)
+}
+
+fn warning(code: &str, value: &str, other: &str, count: u64, message: String) -> ListFinding {
     ListFinding {
         code: code.to_owned(),
         is_warning: true,
@@ -425,7 +436,13 @@ fn notes_on(table: &ParsedList) -> Vec<ListFinding> {
     let Some(ignored) = table.ignored() else { return notes };
     let named = ignored.rows.len().min(MAX_NOTED_ROWS);
     for row in ignored.rows.iter().take(named) {
-        notes.push(ListFinding { other: row.reason.clone(), ..note("line_left_out", &row.text, &row.message, row.row) });
+        // The message gives the reason in words. Pages get its code, and word it themselves.
+        let message = Language::ENGLISH.counted(
+            "note-line-left-out",
+            &[("count", row.row)],
+            &[("value", &row.text), ("other", &row.message)],
+        );
+        notes.push(warning("line_left_out", &row.text, &row.reason, row.row, message));
     }
     if ignored.row_count > named as u64 {
         notes.push(note("left_out_in_all", "", "", ignored.row_count));

@@ -1,5 +1,6 @@
 //! Reads the questions of an election from a request.
 
+use voting_api::codes::Code;
 use voting_api::full::NewContest;
 use voting_core::count::{QuorumOf, RequiredMajority, Settings, Ties};
 use voting_core::election::{Contest, ContestOption, CountMethodId, DefinitionError, Majority, Order, Question, Thresholds};
@@ -78,8 +79,7 @@ pub(super) fn requested_contest(index: usize, new: NewContest) -> Result<Contest
     let names = new.options.iter().map(|option| option.name.clone()).collect();
     let usual = default_contest(new.title, new.method.into(), names);
     let tie_order = new.tie_order.map_or(Ok(Vec::new()), |names| option_indices(&names, &usual.options));
-    let field = format!("contests[{index}].tie_order");
-    let tie_order = tie_order.map_err(|what| Problem::invalid_at(&field, format!("{field} {what}")))?;
+    let tie_order = tie_order.map_err(|problem| problem.about(&format!("contests[{index}].tie_order")))?;
     let usual_ties = if tie_order.is_empty() { usual.thresholds.ties() } else { Ties::Lot };
     let thresholds = Thresholds {
         majority: new.majority.map_or(Majority::MostVotes, Into::into),
@@ -111,14 +111,15 @@ pub(super) fn requested_contest(index: usize, new: NewContest) -> Result<Contest
 }
 
 /// Converts option names to indices. A non-empty list must name each option once.
-fn option_indices(names: &[String], options: &[ContestOption]) -> Result<Vec<u16>, String> {
+fn option_indices(names: &[String], options: &[ContestOption]) -> Result<Vec<u16>, Problem> {
+    let refusal = |id: &str, name: &str| Problem::worded(Code::InvalidDefinition, id, &[("name", name)]);
     let place = |name: &String| {
         let found = (0..).zip(options).find(|(_, option)| option.name == *name).map(|(place, _)| place);
-        found.ok_or_else(|| format!("has `{name}`, who is not an option"))
+        found.ok_or_else(|| refusal("refusal-tie-order-stranger", name))
     };
     let option_indices = names.iter().map(place).collect::<Result<Vec<u16>, _>>()?;
     match (0..).zip(options).find(|(place, _)| option_indices.iter().filter(|other| *other == place).count() != 1) {
-        Some((_, option)) if !names.is_empty() => Err(format!("must name everybody once, `{}` too", option.name)),
+        Some((_, option)) if !names.is_empty() => Err(refusal("refusal-tie-order-incomplete", &option.name)),
         _ => Ok(option_indices),
     }
 }

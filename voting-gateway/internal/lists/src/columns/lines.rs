@@ -50,6 +50,12 @@ pub fn read_lines(bytes: &[u8]) -> Option<PlainList> {
     Some(PlainList { people: ParsedList::of(collector), heading, table: rows.join("\n") })
 }
 
+/// Returns the first line of a text that keeps it from being read as one person on each line.
+pub fn first_table_line(bytes: &[u8]) -> Option<u64> {
+    let text = std::str::from_utf8(bytes).ok().filter(|text| !text.contains('\0'))?.replace("\r\n", "\n");
+    (1..).zip(text.split(['\n', '\r'])).find(|(_, line)| line.contains(TABLE_MARKS)).map(|(number, _)| number)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
