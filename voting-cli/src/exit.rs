@@ -3,6 +3,8 @@
 use std::fmt;
 use std::process::ExitCode;
 
+use voting_core::text::sanitize;
+
 /// Declares [`Exit`] from one table: the code, its name in JSON errors, and its meaning in `voting --help`.
 macro_rules! exit_codes {
     ($($variant:ident = $code:literal, $kind:literal, $meaning:literal;)+) => {
@@ -82,9 +84,9 @@ impl CliError {
         serde_json::json!({ "error": {
             "exit_code": self.exit as u8,
             "kind": self.exit.kind(),
-            "code": self.code,
-            "what": self.what,
-            "next": self.next,
+            "code": self.code.as_deref().map(sanitize),
+            "what": sanitize(&self.what),
+            "next": sanitize(&self.next),
         }})
     }
 }

@@ -270,6 +270,13 @@ mod tests {
     }
 
     #[test]
+    fn an_error_is_cleaned_in_json_too() {
+        let json = CliError::usage("a\u{1b}[2K", "b\u{202e}").to_json();
+        assert_eq!(json["error"]["what"], "a\u{fffd}[2K");
+        assert_eq!(json["error"]["next"], "b\u{fffd}");
+    }
+
+    #[test]
     fn numbers_stand_on_the_right() {
         let rows = [["Ada".to_owned(), "7".to_owned(), "a".to_owned()], ["Bob".to_owned(), "12".to_owned(), "1".to_owned()]];
         let table = table(["name", "votes", "x"], rows);

@@ -60,7 +60,7 @@ fn rounds_follow_each_other_with_the_same_voters_rules_and_photos() {
     assert_eq!((&third["title"], &third["contests"][0]["audience"]["voters"]), (&json!("Chair (round 3)"), &json!(4)));
     let third = third["id"].as_str().unwrap();
     hold(&admin, third, &["Ada", "Cyd", "Cyd"]);
-    admin.run(&["elections", "run-off", third]).exits(0).says("No question needs a run-off.");
+    admin.run(&["elections", "run-off", third]).exits(0).says("No run-off is on offer.");
     admin.run(&["elections", "run-off", third, "--keep", "all"]).exits(3).says("no_run_off");
 }
 

@@ -16,7 +16,7 @@ use voting_import::{Comparison, Import, ImportError, PaperBallots, PaperError, P
 use crate::ballots::{self, Columns};
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
-use crate::output::{Output, fields, pluralize, table};
+use crate::output::{Output, fields, pluralize, sanitize, table};
 use crate::rules::{MarkArgs, PaperArgs, SealingArgs, SettingArgs, methods, only_statutes};
 
 /// Import a file of ballots as an election, and compare the result (organisers).
@@ -181,7 +181,7 @@ fn show(progress: Progress<'_>, ballots: &PaperBallots, bar: &mut ProgressBar, o
             bar.reset_eta();
         }
         Progress::Advanced(more) => bar.inc(more),
-        Progress::Resending { times, reason } => bar.set_message(format!("sent again {times} times: {reason}")),
+        Progress::Resending { times, reason } => bar.set_message(sanitize(&format!("sent again {times} times: {reason}"))),
         Progress::Finished { resent } => {
             bar.finish_and_clear();
             if resent > 0 {

@@ -75,7 +75,14 @@ pub(crate) fn numbered_roll(voters: usize) -> String {
 
 /// Returns a folder and everything below it.
 pub(crate) fn tree(path: &Path) -> Vec<PathBuf> {
-    let below = std::fs::read_dir(path).into_iter().flatten().flatten().flat_map(|entry| tree(&entry.path()));
+    let entries = match std::fs::read_dir(path) {
+        Ok(entries) => entries,
+        // A running server may have removed it.
+        Err(error) if error.kind() == std::io::ErrorKind::NotFound => return Vec::new(),
+        Err(error) if error.kind() == std::io::ErrorKind::NotADirectory => return vec![path.to_owned()],
+        Err(error) => panic!("{}: {error}", path.display()),
+    };
+    let below = entries.flat_map(|entry| tree(&entry.unwrap().path()));
     below.chain([path.to_owned()]).collect()
 }
 

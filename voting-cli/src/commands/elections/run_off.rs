@@ -49,7 +49,8 @@ pub(super) async fn run(client: &Client, context: &Context, args: Args) -> Resul
     let (earlier, offers) = (handle.show().await?.election, handle.full_run_offs().await?);
     let Some(keep) = args.keep else {
         return context.out.result(&offers, || match earlier.phase {
-            Phase::Published if offers.is_empty() => "No question needs a run-off.".to_owned(),
+            // A question may still need one: a by-election for the same post blocks it.
+            Phase::Published if offers.is_empty() => "No run-off is on offer.".to_owned(),
             Phase::Published => {
                 let question = if offers.len() > 1 { " --question NUMBER" } else { "" };
                 let listed: String = offers.iter().map(|offer| describe_offer(offer, &earlier.contests)).collect();
