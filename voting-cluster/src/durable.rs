@@ -2,17 +2,22 @@
 //!
 //! The gateway's crates use this too. It is no part of the stable interface.
 
-use std::fs::{self, File};
+use std::collections::BTreeSet;
+use std::fs::{self, DirEntry, File};
 use std::io::{self, Write as _};
-use std::path::Path;
-use std::time::Duration;
+use std::path::{Path, PathBuf};
+use std::time::{Duration, SystemTime};
 
+use parking_lot::Mutex;
 use serde::Serialize;
 use tempfile::NamedTempFile;
 
 const DRAFT_PREFIX: &str = ".voting-draft-";
 /// No write takes this long, so an older draft belongs to a process that was killed.
 const MAX_DRAFT_AGE: Duration = Duration::from_hours(1);
+
+/// The folders that this process has searched for abandoned drafts. Some are large, and are written to under a lock.
+static SWEPT: Mutex<BTreeSet<PathBuf>> = Mutex::new(BTreeSet::new());
 
 /// Replaces the file `name` in `folder` with a private one that holds this JSON.
 pub(crate) fn replace_json(folder: &Path, name: &str, value: &impl Serialize) -> io::Result<()> {
@@ -29,7 +34,10 @@ pub fn replace(path: &Path, bytes: &[u8]) -> io::Result<()> {
 pub fn swap(path: &Path, bytes: &[u8]) -> io::Result<()> {
     // Its name is random, because a command may write the same file as the server. Its mode is 0600.
     let mut file = NamedTempFile::with_prefix_in(DRAFT_PREFIX, path.with_file_name(""))?;
-    let _ = remove_abandoned_drafts(&file); // what stays only wastes space
+    let is_first_write = SWEPT.lock().insert(path.with_file_name(""));
+    if is_first_write {
+        let _ = remove_abandoned_drafts(&file); // what stays only wastes space
+    }
     file.as_file_mut().write_all(bytes)?;
     file.as_file().sync_all()?;
     file.persist(path)?;
@@ -41,11 +49,15 @@ fn remove_abandoned_drafts(new: &NamedTempFile) -> io::Result<()> {
     // The folder may be on a share, which has its own clock.
     let now = new.as_file().metadata()?.modified()?;
     for entry in fs::read_dir(new.path().with_file_name(""))? {
-        let entry = entry?;
-        let is_draft = entry.file_name().to_string_lossy().starts_with(DRAFT_PREFIX);
-        if is_draft && now.duration_since(entry.metadata()?.modified()?).is_ok_and(|age| age > MAX_DRAFT_AGE) {
-            fs::remove_file(entry.path())?;
-        }
+        let _ = entry.and_then(|entry| remove_if_abandoned(&entry, now)); // the others can still go
+    }
+    Ok(())
+}
+
+fn remove_if_abandoned(entry: &DirEntry, now: SystemTime) -> io::Result<()> {
+    let is_draft = entry.file_name().to_string_lossy().starts_with(DRAFT_PREFIX);
+    if is_draft && now.duration_since(entry.metadata()?.modified()?).is_ok_and(|age| age > MAX_DRAFT_AGE) {
+        fs::remove_file(entry.path())?;
     }
     Ok(())
 }
@@ -81,7 +93,7 @@ mod tests {
     }
 
     #[test]
-    fn a_write_removes_abandoned_drafts_and_nothing_else() {
+    fn the_first_write_removes_abandoned_drafts_and_nothing_else() {
         let folder = tempfile::tempdir().unwrap();
         let create = |name: &str, age: Duration| {
             let path = folder.path().join(name);
@@ -96,5 +108,26 @@ mod tests {
         assert!(!abandoned.exists());
         assert!(in_use.exists());
         assert!(other.exists());
+        let later = create(".voting-draft-later", 2 * MAX_DRAFT_AGE);
+        replace(&folder.path().join("token"), b"newer").unwrap();
+        assert!(later.exists(), "the folder is listed only once");
+    }
+
+    #[cfg(unix)]
+    #[test]
+    fn a_draft_that_cannot_be_removed_does_not_save_the_others() {
+        let folder = tempfile::tempdir().unwrap();
+        for number in 0..20 {
+            let path = folder.path().join(format!("{DRAFT_PREFIX}{number}"));
+            // Not even root can remove a folder as if it were a file.
+            if number % 2 == 0 {
+                fs::create_dir(&path).unwrap();
+            } else {
+                fs::write(&path, "").unwrap();
+            }
+            File::open(&path).unwrap().set_modified(SystemTime::UNIX_EPOCH).unwrap();
+        }
+        replace(&folder.path().join("token"), b"new").unwrap();
+        assert_eq!(fs::read_dir(folder.path()).unwrap().count(), 11);
     }
 }
