@@ -265,7 +265,7 @@ fn people_table(account: &ResultAccount) -> Option<String> {
 fn describe_counts(contest: &ContestResult, account: &ResultAccount) -> String {
     let bylaws = account.bylaws().unwrap_or_default();
     // Lists have a round for each seat, which would bury the result.
-    let has_lists = CountMethodId::from(account.method).is_list_method() || bylaws.ballot.is_for_people_on_lists();
+    let has_lists = bylaws.apportions_under(account.method.into());
     // A single round says nothing new, unless it has the quota for several seats.
     let fewest_rounds = if account.seats > 1 || was_recounted(account) { 1 } else { 2 };
     if has_lists || contest.rounds.len() < fewest_rounds {

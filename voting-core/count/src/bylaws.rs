@@ -288,7 +288,14 @@ impl Bylaws {
     /// Whether seats go to lists.
     #[must_use]
     pub const fn apportions(&self, contest: &Contest) -> bool {
-        contest.method.is_list_method() || self.ballot.is_for_people_on_lists()
+        self.apportions_under(contest.method)
+    }
+
+    /// Like [`Self::apportions`], where only the contest's method is at hand.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn apportions_under(&self, method: CountMethodId) -> bool {
+        method.is_list_method() || self.ballot.is_for_people_on_lists()
     }
 
     /// Returns the names of the lists: the options, or else the lists of the people in the order in which they first appear.

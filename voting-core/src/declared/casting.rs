@@ -69,8 +69,7 @@ struct Ending {
 /// Whether no casting vote can decide a question's ties: its seats go to lists, or ranked pairs has bylaws and so needs its lot.
 #[must_use]
 pub fn is_beyond_casting_vote(method: CountMethodId, bylaws: &Bylaws) -> bool {
-    let has_lists = method.is_list_method() || bylaws.ballot.is_for_people_on_lists();
-    has_lists || (method == CountMethodId::RankedPairs && !bylaws.is_empty())
+    bylaws.apportions_under(method) || (method == CountMethodId::RankedPairs && !bylaws.is_empty())
 }
 
 /// Returns what a casting vote can decide about a question of a counted vote. It does not look at any decision since.

@@ -70,8 +70,7 @@ pub fn fitted(contest: &mut NewContest, file: &RulesFile, venue: Venue) -> Resul
     // Labels are public for good.
     drop_unneeded(&mut bylaws, &names);
     let method = CountMethodId::from(contest.method);
-    let has_lists = method.is_list_method() || bylaws.ballot.is_for_people_on_lists();
-    if has_lists || !method.takes_thresholds() || venue != Venue::Election {
+    if bylaws.apportions_under(method) || !method.takes_thresholds() || venue != Venue::Election {
         move_quorum(contest, &mut bylaws);
     }
     // More seats than options become a bylaw later.

@@ -95,6 +95,11 @@ impl Problem {
         Self::build(known.map_or(422, Code::status), code, reason)
     }
 
+    /// Returns a problem with the same code, for one refusal that sums up several.
+    pub fn summed_up(&self, detail: String) -> Self {
+        Self::build(self.status(), self.code(), detail)
+    }
+
     /// Returns the problem for a fault of this server. The reason goes to the log, never to the caller.
     pub fn internal(reason: impl std::fmt::Display) -> Self {
         tracing::error!(reason = %crate::log_text::without_addresses(&reason.to_string()), "a request failed by a fault of this server");

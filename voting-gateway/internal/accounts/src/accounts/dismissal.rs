@@ -94,7 +94,9 @@ async fn another_administrator(store: &dyn Store, account: &Account) -> Result<O
 #[allow(clippy::unwrap_used)]
 mod tests {
     use std::sync::Arc;
+    use std::time::Duration;
 
+    use tokio::time::timeout;
     use voting_cluster::store::MemoryStore;
     use voting_core::seams::ManualClock;
     use voting_gateway_base::store::faulty::{Fault, FaultyStore};
@@ -131,7 +133,8 @@ mod tests {
                     slow.released.notify_one();
                 };
                 let gateway = People::new(slow.clone());
-                let (outcome, ()) = tokio::join!(gateway.dismiss(ben, |_| None), others);
+                let both = async { tokio::join!(gateway.dismiss(ben, |_| None), others) };
+                let (outcome, ()) = timeout(Duration::from_secs(30), both).await.expect("the held write is reached");
                 lasts += usize::from(outcome.unwrap() == UpdateOutcome::LastAdministrator);
                 let left = accounts.all().await.unwrap();
                 let left = left.iter().filter(|account| account.roles.contains(&Role::Admin)).count();

@@ -141,11 +141,14 @@ impl Nominations {
     }
 
     pub async fn show(&self, id: ElectionId, visitor: &Visitor) -> Result<NominationList, Problem> {
-        let (election, (book, _)) = (self.ledgers.current(id)?, self.book(id).await?);
+        let election = self.ledgers.current(id)?;
+        let (book, _) = self.book(id).await?;
         let actor = self.actor(&book.call, visitor).await?;
         let mut list = view::list(&book, &actor, self.clock.now());
-        (list.title, list.organiser) = (election.definition().title.clone(), election.definition().created_by.clone());
-        (list.meeting, list.announced) = (election.is_meeting(), election.was_announced());
+        list.title.clone_from(&election.definition().title);
+        list.organiser.clone_from(&election.definition().created_by);
+        list.meeting = election.is_meeting();
+        list.announced = election.was_announced();
         let fixed = (election.definition().timing == Timing::Fixed).then_some(election.definition().opens_at);
         let start = if election.is_meeting() { venue(&election).starts_at } else { fixed };
         list.opens_at = start.map(|at| at.to_string());

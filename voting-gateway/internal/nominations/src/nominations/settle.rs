@@ -52,7 +52,8 @@ impl Nominations {
     }
 
     fn steps(&self, book: &Book, language: Language, refreshed: Option<u32>) -> Result<Vec<Step>, Problem> {
-        let (election, mut steps) = (self.ledgers.current(book.election)?, Vec::new());
+        let election = self.ledgers.current(book.election)?;
+        let mut steps = Vec::new();
         if book.is_over {
             return Ok(steps);
         }

@@ -22,7 +22,8 @@ const MAX_RANKINGS_BYTES: usize = MAX_ENTRY_BYTES - 1_024;
 impl Paper {
     /// Records a teller's figures for a question, in place of their earlier ones.
     pub async fn count(&self, id: ElectionId, contest: u16, teller: &Teller, model: FiguresModel) -> Result<(), Problem> {
-        let (election, figures) = (self.ledgers.current(id)?, parse(model)?);
+        let election = self.ledgers.current(id)?;
+        let figures = parse(model)?;
         plausible::check(&election, contest.into(), &figures, self.scale(&election, contest).await)?;
         let due = |paper: &PaperState| {
             let is_recorded = paper.contests().get(usize::from(contest)).is_some_and(|count| match count.agreed() {

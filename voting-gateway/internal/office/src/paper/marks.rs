@@ -22,7 +22,8 @@ const MAX_NAMED: usize = 100;
 impl Paper {
     /// Marks voters as having voted on paper. If one of them is unknown, nobody is marked.
     pub async fn mark(&self, election: &ElectionState, named: PaperVoters) -> Result<PaperMarks, Problem> {
-        let (id, voters) = (election.id(), self.find_all(election, named).await?);
+        let id = election.id();
+        let voters = self.find_all(election, named).await?;
         for voter in &voters {
             self.rolls.check_entitled(election, &voter.label).await?;
         }
@@ -73,7 +74,8 @@ impl Paper {
 
     /// Takes voters' marks back. If one of them is unknown, nobody is unmarked.
     pub async fn unmark(&self, election: &ElectionState, named: PaperVoters) -> Result<PaperMarks, Problem> {
-        let (id, voters) = (election.id(), self.find_all(election, named).await?);
+        let id = election.id();
+        let voters = self.find_all(election, named).await?;
         let secret = self.rolls.secret(roll_id(election)).await?;
         let pseudonyms: BTreeSet<_> = voters.iter().map(|voter| secret.pseudonym(&voter.label)).collect();
         let mut changed = 0;
@@ -122,33 +124,43 @@ impl Paper {
     /// Returns the named voters, each once. A refusal numbers the codes from 1, and then the labels.
     async fn find_all(&self, election: &ElectionState, named: PaperVoters) -> Result<Vec<Voter>, Problem> {
         paper_of(election)?;
-        let (codes, labels) = (named.codes.unwrap_or_default(), named.labels.unwrap_or_default());
+        let codes = named.codes.unwrap_or_default();
+        let labels = named.labels.unwrap_or_default();
         let given = codes.len() + labels.len();
         if !(1..=MAX_PAPER_VOTERS).contains(&given) {
             return Err(Problem::new(Code::PaperSize, format!("name between 1 and {MAX_PAPER_VOTERS} voters, not {given}")));
         }
-        let (mut voters, mut seen, mut unknown) = (Vec::new(), BTreeSet::new(), Vec::new());
+        let mut voters = Vec::new();
+        let mut seen = BTreeSet::new();
+        let mut first_problem = None;
+        let mut lines = Vec::new();
         for (at, text) in codes.iter().chain(&labels).enumerate() {
             let found = if at < codes.len() {
                 self.rolls.by_code(roll_id(election), text).await?
             } else {
                 self.rolls.by_label(roll_id(election), text).await?.ok_or_else(|| unknown_voter(text))
             };
-            match found {
+            let problem = match found {
                 Ok(voter) if self.rolls.is_struck(election, &voter.label).await? => {
-                    unknown
-                        .push((at, Problem::worded(Code::VoterStruck, "refusal-envelope-of-struck", &[("label", &voter.label)])));
+                    Problem::worded(Code::VoterStruck, "refusal-envelope-of-struck", &[("label", &voter.label)])
                 }
-                Ok(voter) => voters.extend(seen.insert(voter.label.clone()).then_some(voter)),
-                Err(problem) => unknown.push((at, problem)),
-            }
+                Ok(voter) => {
+                    if seen.insert(voter.label.clone()) {
+                        voters.push(voter);
+                    }
+                    continue;
+                }
+                Err(problem) => problem,
+            };
+            lines.push(LineError { line: at as u64 + 1, message: problem.detail().to_owned() });
+            first_problem.get_or_insert(problem);
         }
-        let Some((_, first)) = unknown.first() else { return Ok(voters) };
+        let Some(first) = first_problem else { return Ok(voters) };
         if given == 1 {
-            return Err(first.clone());
+            return Err(first);
         }
-        let detail = format!("{} of the {given} voters could not be found, so nothing was changed", unknown.len());
-        let line = |(at, problem): &(usize, Problem)| LineError { line: *at as u64 + 1, message: problem.detail().to_owned() };
-        Err(Problem::refused(first.code(), detail).with_lines(unknown.iter().take(MAX_NAMED).map(line).collect()))
+        let detail = format!("{} of the {given} voters could not be found, so nothing was changed", lines.len());
+        lines.truncate(MAX_NAMED);
+        Err(first.summed_up(detail).with_lines(lines))
     }
 }
