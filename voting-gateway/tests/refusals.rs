@@ -176,6 +176,7 @@ async fn a_ballot_stays_pending_until_the_replica_confirms_its_refusal() {
     }
     let (_, status) = gateway.get(&path, None).await;
     assert_eq!((&status["status"], &status["reason_code"]), (&json!("refused"), &json!("wrong_phase")), "{status}");
+    assert!(status["translations"]["en"].is_string(), "{status}");
     gateway.stop().await;
 }
 

@@ -3,11 +3,11 @@
 ## Voting
 
 refusal-ballot-on-old-wording = Die Versammlung hat diesen Antrag geändert. Eine Stimme zum ursprünglichen Wortlaut würde nicht zählen. Stimmen Sie über den neuen ab, sobald er aufgerufen wird.
-reason-option_withdrawn = Eine Ihrer Auswahlmöglichkeiten wurde zurückgezogen. Laden Sie die Seite neu, und wählen Sie noch einmal.
+reason-option_withdrawn = Eine Option, die Sie gewählt haben, wurde zurückgezogen. Laden Sie die Seite neu, und wählen Sie noch einmal.
 reason-not_entitled = Der Stimmzettel enthält eine Frage, bei der Sie nicht stimmberechtigt sind. Laden Sie die Seite neu.
 reason-unanswered = Auf dem Stimmzettel fehlt eine Ihrer Fragen. Laden Sie die Seite neu.
-reason-too_many_challenges = Weitere Stimmzettel können Sie nicht testen. Abstimmen können Sie weiterhin.
-reason-ballot_voided = Dieser Stimmzettel wurde zum Testen geöffnet und zählt nicht. Stimmen Sie noch einmal ab.
+reason-too_many_challenges = Weitere Stimmzettel können Sie nicht prüfen. Abstimmen können Sie weiterhin.
+reason-ballot_voided = Dieser Stimmzettel wurde zum Prüfen geöffnet und zählt nicht. Stimmen Sie noch einmal ab.
 reason-short_link_expired = Dieser Link ist abgelaufen. Kehren Sie zu der Website zurück, von der Sie gekommen sind, und beginnen Sie neu.
 reason-no_practice = Diese Probe ist beendet.
 reason-election_secret_missing = Dem Server fehlen Daten dieser Wahl. Wer ihn betreibt, muss eine Sicherung einspielen.

@@ -95,12 +95,14 @@ impl VotesApi {
         let mut position: Option<Position> = None;
         let mut reason_code = None;
         let mut reason = None;
+        let mut translations = None;
         let stage = match self.0.ledgers.review_ballot(hash).await {
             EntryStatus::Final(recorded) => {
                 position = Some(recorded);
                 "final"
             }
             EntryStatus::Refused { code, reason: why } => {
+                translations = Some(Problem::refused(&code, why.clone()).sentences());
                 reason_code = Some(code.into_owned());
                 reason = Some(why);
                 "refused"
@@ -126,6 +128,7 @@ impl VotesApi {
             index: position.map(|position| position.index),
             reason_code,
             reason,
+            translations,
             receipt_url: position.map(|_| format!("{}/ballots/{hash}/receipt", self.0.path)),
             fate,
             replaced_by_paper,

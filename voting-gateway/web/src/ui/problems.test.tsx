@@ -13,9 +13,9 @@ it('gives a voter the gateway’s translation', async () => {
   await screen.findByText(FRENCH);
 });
 
-it('says whom to ask if the reason is only in English', async () => {
+it('says so if the reason is only in English', async () => {
   await show(<ProblemNotice error={refusal} />, [], 'es');
-  expect((await screen.findByText(/^Consulte a los organizadores/)).textContent).toContain(DETAIL);
+  expect((await screen.findByText(/^Este mensaje solo está en inglés/)).textContent).toContain(DETAIL);
 });
 
 it('adds nothing to the reason on an English page', async () => {

@@ -1,4 +1,4 @@
-/** Displays a problem: the page's text for its code, the gateway's translation, or else its English and whom to ask. */
+/** Displays a problem: the page's text for its code, the gateway's translation, or else its English, marked as such. */
 import { useLocale, useTranslations } from 'use-intl';
 import { confirmation } from '../api/client';
 import { problemFrom, type Problem } from 'voting-sdk/api/problem';

@@ -32,7 +32,7 @@ const fold = (page, title) => page.locator('details.more').filter({ has: page.lo
 const linesOf = (page, title) => fold(page, title).locator('li').allTextContents();
 
 async function openResult(kind, options) {
-  const page = await openPage( app.url, options);
+  const page = await openPage(app.url, options);
   await page.goto(results[kind].path);
   await page.locator('.result-grid table').waitFor();
   return { page, contest: results[kind].contest };

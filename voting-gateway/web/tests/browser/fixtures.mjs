@@ -44,8 +44,9 @@ export const test = base.extend({
     { scope: 'worker', auto: true },
   ],
 
+  // It depends on `defer`, so that windows close before their servers stop.
   windows: [
-    async ({ browser }, use, info) => {
+    async ({ browser, defer: _ }, use, info) => {
       await use();
       if (info.errors.length > 0) await reportStalls(browser, info);
       await closeAndCheck(windowsOfTest);

@@ -318,7 +318,10 @@ export async function callWithToken(url, token, method, path, body) {
 }
 
 /** Calls the API, as `person` if given. */
-export const call = async (url, method, path, body, person) => callWithToken(url, person && (await tokenOf(url, person)), method, path, body);
+export async function call(url, method, path, body, person) {
+  const token = person ? await tokenOf(url, person) : undefined;
+  return callWithToken(url, token, method, path, body);
+}
 
 /** Waits until the outbox has `count` mails that fit, and returns the texts of all those, newest first. */
 export async function mailTexts(url, fits, count = 1) {

@@ -27,6 +27,7 @@ async function vote(url, person, id) {
   await toReview(page, id, 'Ada');
   await castVote(page);
   await page.waitForURL('**/receipt');
+  await page.context().close();
 }
 
 test.describe('the network page', () => {

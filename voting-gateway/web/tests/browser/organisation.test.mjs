@@ -44,6 +44,7 @@ async function voteOnPhone(letter, choice) {
   page.setDefaultTimeout(30_000);
   await page.goto(pathOf(linkIn(letter)));
   await voteFor(page, choice);
+  await page.context().close();
 }
 
 /** A member votes on the command line. */

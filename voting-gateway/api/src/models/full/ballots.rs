@@ -1,5 +1,7 @@
 //! The status and the receipt of a ballot, and the state of the paper ballots.
 
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 use voting_core::receipt::Receipt;
 use voting_core::{BallotHash, ElectionId, Timestamp};
@@ -63,6 +65,9 @@ with_views! {
         pub reason_code: Option<String>,
         /// A readable explanation of the refusal.
         pub reason: Option<String>,
+        /// The refusal in whole sentences, by language: `en`, and others such as `de` if it has been translated.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        added pub translations: Option<BTreeMap<String, String>>,
         /// The URL of the receipt.
         pub receipt_url: Option<String>,
         /// Whether a recorded ballot counts, and if not, why. Omitted by older gateways.

@@ -116,6 +116,12 @@ describe('casting', () => {
     expect(refused.effects.at(-1)).toBe('clear');
   });
 
+  it('keeps the translations of a refusal that it learns of from the status', () => {
+    const translations = { de: 'Eine Option wurde zurückgezogen.' };
+    const refused = run([...confirmed, { type: 'status', status: { ...status('refused'), translations } }]);
+    expect(refused.state).toMatchObject({ at: 'refused', problem: { translations } });
+  });
+
   it('believes no proof that does not hold', () => {
     const answered: CastEvent[] = [...confirmed, { type: 'answered', cast: { outcome: 'recorded', receipt } }];
     for (const bad of [{ ...check, verdict: 'invalid' }, { ...check, ballotHash: 'bb' }, { ...check, electionId: 'e2' }] as ReceiptCheck[]) {

@@ -234,7 +234,7 @@ function onStatus(state: Extract<CastState, { at: 'sending' | 'unknown' }>, stat
       if (state.at === 'sending') return [{ ...state, received: true }, []];
       return stillPending(ballot);
     case 'refused':
-      return onSendFailed(ballot, new Problem({ code: status.reason_code ?? 'refused', status: 422, detail: status.reason }));
+      return onSendFailed(ballot, new Problem({ code: status.reason_code ?? 'refused', status: 422, detail: status.reason, translations: status.translations }));
     default:
       // The gateway does not know the ballot. That is expected while the request is pending; otherwise resend it.
       return state.at === 'unknown' ? send(ballot, state.unsent) : [state, []];

@@ -248,6 +248,8 @@ it('shows success exactly when it is deserved, and never drops a ballot without 
   const reached = new Set<string>();
   for (let seed = 1; seed <= SEEDS; seed++) {
     const random = numbers(seed);
+    // Neighbouring seeds begin with nearly the same numbers.
+    for (let draw = 0; draw < 5; draw++) random();
     vi.spyOn(Math, 'random').mockImplementation(random);
     const world = new World();
     const events = eventsOf(world, random).flatMap((event) => Array.from({ length: event[1] }, () => event));

@@ -18,3 +18,8 @@ it('gives the English reason in a language that the gateway has none for', async
   await show(<AdminProblem error={refusal('out_of_order')} />, ['admin'], 'en');
   expect((await screen.findByText(DETAIL)).lang).toBe('en');
 });
+
+it('blames nobody for a step that does not suit the phase', async () => {
+  await show(<AdminProblem error={new Problem({ code: 'wrong_phase', status: 409 })} />, ['admin'], 'en');
+  await screen.findByText('This is not possible at this stage of the election.');
+});

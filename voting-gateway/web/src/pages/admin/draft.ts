@@ -288,8 +288,9 @@ export function contestOf(question: QuestionDraft): Omit<ContestRequest & Contes
   const required = majorityToApi(takes.thresholds ? question : { ...question, majority: 'most-votes' });
   const quorum = question.quorum ?? 0;
   const quorumOf = quorum > 0 || (takes.thresholds && question.isPoll) ? question.quorumOf : 'voters';
-  // Steps for ties take the place of the question's rule.
-  const tied = !question.rules.ties?.length ? tiesOf(question) : question.kind === 'formalMotion' ? 'fail' : 'lot';
+  // Steps for ties, if the method can use any, take the place of the question's rule.
+  const hasSteps = documentOf(question, [])?.ties !== undefined;
+  const tied = !hasSteps ? tiesOf(question) : question.kind === 'formalMotion' ? 'fail' : 'lot';
   const ties = tied === 'fail' && takes.ties ? 'fail' : 'lot';
   return {
     title: question.title.trim(),

@@ -87,7 +87,7 @@ interface QuestionProps {
 function Question({ vote, counted, corrections, part, isBelowSummary, isNamed, mostBars }: QuestionProps) {
   const account = useCorrectedNames(corrections)(counted);
   const describe = useSentence();
-  const { rule } = useTerms()(account);
+  const { ruleInFull } = useTerms()(account);
   const verdict = (
     <>
       {describe(account)}
@@ -111,7 +111,7 @@ function Question({ vote, counted, corrections, part, isBelowSummary, isNamed, m
       <OtherResult account={account} />
       {account.verdict !== 'withheld' && <Chart account={account} mostBars={mostBars} />}
       <Unopened account={account} />
-      <p className="vote-result-rule muted">{rule}</p>
+      <p className="vote-result-rule muted">{ruleInFull}</p>
     </div>
   );
 }

@@ -187,13 +187,17 @@ const OF_VOTES = { cast: 'ballots', 'with-abstentions': 'all', entitled: 'roll',
 const OF_POINTS = { cast: 'points', 'with-abstentions': 'allPoints', entitled: 'rollPoints', present: 'presentPoints' } as const;
 
 /** Explains the base of the shares. */
-function ShareNote({ account: { share_of: whole, majority, kind, figure, ballots, weight, roll } }: { account: Account }) {
+function ShareNote({ account }: { account: Account }) {
+  const { share_of: whole, majority, kind, figure, ballots, weight, blank, invalid, roll, withdrawals } = account;
   const t = useTranslations('result.shareOf');
   const { votes } = useVotes();
   if (whole === undefined) return null;
   const key = (figure === 'points' ? OF_POINTS : OF_VOTES)[majority?.rule.base ?? 'cast'];
   const isWeighed = key === 'roll' ? (roll.weight ?? roll.voters) !== roll.voters : weight !== ballots;
   const words = { whole: votes(whole), weighed: String(isWeighed) };
+  // The base leaves out ballots for withdrawn options only if the count can tell them apart.
+  const isReduced = (key === 'ballots' && whole < weight - invalid - blank) || (key === 'all' && whole < weight - invalid);
+  if (isReduced && withdrawals.length > 0) return <p className="muted small">{t('standing', { ...words, base: key })}</p>;
   return <p className="muted small">{t(key === 'ballots' && kind === 'motion' ? 'motion' : key, words)}</p>;
 }
 

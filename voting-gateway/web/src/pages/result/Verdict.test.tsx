@@ -110,3 +110,16 @@ it.each([false, true])('names those who were tied, unless the outcome takes more
   await screen.findByRole('table');
   expect(document.body.textContent.includes('Ada and Bob were tied.')).toBe(!isPartial);
 });
+
+it.each([
+  [7, 'Percentages are of the 7 ballots for options that have not been withdrawn.'],
+  [11, 'Percentages are of the 11 ballots cast, not counting blank ones.'],
+])('says what the shares are of after a withdrawal: %i', async (whole, note) => {
+  const withdrawals = [{ contest: 0, option: 0, name: 'Ada' }] as Account['withdrawals'];
+  const options = [{ name: 'Ada' }, { name: 'Bob', votes: 7 }];
+  await show(
+    <ContestView account={accountOf(options, { ballots: 11, weight: 11, share_of: whole, withdrawals })} working={undefined} />,
+    ['result'],
+  );
+  await screen.findByText(note);
+});

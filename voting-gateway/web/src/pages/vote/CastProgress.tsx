@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { hasFixedDates } from 'voting-sdk/api/dates';
+import type { Problem } from 'voting-sdk/api/problem';
 import type { Election } from 'voting-sdk/api/types';
 import { useLive } from '../../app/live';
 import { networkQuery } from '../../services/network';
@@ -22,7 +23,7 @@ import { FailureNotice, OpenNotice } from './CastNotice';
 import { ballotChannel, isOnItsWay, progressOf, reduceBallot, type BallotChannelState } from './progress';
 
 /** Refusal codes for a ballot that arrived after the close. */
-const TOO_LATE_CODES: ReadonlySet<string> = new Set(['just_closed', 'wrong_phase']);
+const TOO_LATE_CODES = ['just_closed', 'wrong_phase'];
 
 interface CastProgressProps {
   election: Election;
@@ -67,8 +68,9 @@ function Refusal({ election, failure, onDismiss }: { election: Election; failure
   const t = useTranslations('cast');
   const problemText = useProblemText();
   const region = useRegion();
-  const { problem } = failure;
-  const isLate = TOO_LATE_CODES.has(problem.code);
+  // The gateway refuses a ballot with the same codes whether voting was closed or cancelled.
+  const problem = election.phase === 'cancelled' ? ({ code: 'cancelled' } as Problem) : failure.problem;
+  const isLate = TOO_LATE_CODES.includes(problem.code);
   const end = election.closed_at ?? (hasFixedDates(election) ? election.closes_at : undefined);
   const ended = end && Date.parse(end) < Date.now() ? t('lateAt', { time: formatTime(end, region, localZone()) }) : t('late');
   const { recordedAt } = problem;

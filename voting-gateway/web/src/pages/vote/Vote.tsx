@@ -120,7 +120,7 @@ function Voting({ election: listed, account }: { election: Election; account: Ac
   useLive(reviewing || casting ? 'me' : null, reduceMe);
 
   useEffect(() => {
-    // A ballot that came too late is told when voting closed, and the next one needs the voter's new standing.
+    // A refusal says when voting closed or that it was cancelled, and the next one needs the voter's new standing.
     if (cast?.at === 'refused') void queries.invalidateQueries({ queryKey: ['election', election.id] });
     if (cast?.at !== 'recorded') return;
     noteRecorded(queries, election, cast);

@@ -16,5 +16,5 @@ it('words the notes on a quick vote’s list in German', async () => {
   const findings = [{ code: 'line_left_out', is_warning: true, value: 'Summe', other: 'total', count: 4, message }];
   const flags = { is_too_small: false, weights_may_reveal: false, needs_trustees: false };
   await show(<Outlook preview={{ voters: 3, by_mail: 0, ...flags, notes: [message], findings }} />, ['admin', 'desk'], 'de');
-  await screen.findByText('Zeile 4, „Summe“, wird weggelassen (Eine Summe).');
+  await screen.findByText('Zeile 4, „Summe“, wird weggelassen (sie sieht wie eine Summe aus).');
 });

@@ -59,12 +59,13 @@ export function VotersProblem({ error, onRetry }: { error: unknown; onRetry: () 
 }
 
 function Notes({ findings }: { findings: Finding[] }): ReactNode {
-  const state = useTranslations('admin.import.states');
-  const reasonFor = (code: string): string => state(state.has(code as 'total') ? (code as 'total') : 'other');
+  const because = useTranslations('admin.import.leftOutBecause');
   const distinct = new Map(findings.map((finding) => [finding.message, finding]));
   return [...distinct.values()].map((finding) => (
     <p key={finding.message}>
-      <FindingText finding={finding.code === 'line_left_out' ? { ...finding, other: reasonFor(finding.other) } : finding} />
+      <FindingText
+        finding={finding.code === 'line_left_out' ? { ...finding, other: because(finding.other as 'total') } : finding}
+      />
     </p>
   ));
 }

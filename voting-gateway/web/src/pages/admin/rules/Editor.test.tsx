@@ -417,6 +417,34 @@ it('keeps its rules if a file cannot be read, and takes over edited text', async
   );
 });
 
+it.each<[string, Reading['document']]>([
+  ['ties', { ties: ['earlier-stages'] }],
+  ['ties', { ties: ['first-stages', 'lot'] }],
+  ['total_points', { total_points: 10 }],
+  ['points', { points: 5 }],
+  ['unranked', { unranked: 'last' }],
+  ['conditions', { conditions: [{ measure: 'votes', needs: 'more than 1/2', of: 'for-and-against' }] }],
+])('says that it leaves out a file’s %s if the method has no use for them', async (name, file) => {
+  await open();
+  await pick('Load a rules file', JSON.stringify(file));
+  await screen.findByText(`This setting does not suit the question, and is partly or wholly left out: ${name}.`);
+  expect(sentences().join()).not.toContain('steps of the rules file');
+});
+
+it('keeps the question’s own rule for ties if none of the steps applies', async () => {
+  await show({ ties: 'fail', method: 'plurality', seats: 1, rules: { ties: ['earlier-stages'] } });
+  expect(requestOf(current).ties).toBe('fail');
+});
+
+it('has no heading for the read-back while the rules are refused', async () => {
+  vi.mocked(readRules).mockRejectedValue(new Problem({ code: 'invalid_rules', status: 422, detail: 'no such label' }));
+  await show({ rules: CAP });
+  fireEvent(screen.getByText('Saved rules and rules files').parentElement as HTMLElement, new Event('toggle'));
+  await screen.findByLabelText('Load a rules file');
+  await screen.findByText('no such label');
+  await waitFor(() => expect(screen.queryByText('What these rules say')).toBeNull());
+});
+
 it('loads labels from a table, and says who is not on the ballot', async () => {
   await open({ rules: CAP });
   const candidates = ['Ada', 'Zoe'].map((name) => ({ name, employer: 'Acme' }));

@@ -30,14 +30,18 @@ export function Files({ question, onUpdate }: { question: QuestionDraft; onUpdat
   const written = allWritten(question);
   const live = useReadingOf(written);
   const loading = useLoading(question, onUpdate);
+  // The list of rules says why they are refused, and that leaves nothing to read back.
+  const isRefused = hasRules(question) && live.error !== null;
   return (
     <>
-      <section className="stack-tight" aria-labelledby={heading}>
-        <h4 id={heading} className="field-legend">
-          {t('inWords')}
-        </h4>
-        <Sentences {...live} only={hasRules(question) ? 'sentences' : undefined} />
-      </section>
+      {!isRefused && (
+        <section className="stack-tight" aria-labelledby={heading}>
+          <h4 id={heading} className="field-legend">
+            {t('inWords')}
+          </h4>
+          <Sentences {...live} only={hasRules(question) ? 'sentences' : undefined} />
+        </section>
+      )}
       <div className="stack">
         <p className="muted">{t('lead')}</p>
         <SavedChoice isBusy={loading.isPending} onUse={(document) => loading.load({ document })} />
@@ -61,7 +65,7 @@ export function Files({ question, onUpdate }: { question: QuestionDraft; onUpdat
   );
 }
 
-function LoadingNotes({ error, isTooLarge, strangers, unusedColumns, tableNotes }: Loading): ReactNode {
+function LoadingNotes({ error, isTooLarge, strangers, leftOut, unusedColumns, tableNotes }: Loading): ReactNode {
   const t = useTranslations('ownRules');
   const region = useRegion();
   const names = formatList(strangers.slice(0, MAX_STRANGERS_NAMED), region);
@@ -75,6 +79,11 @@ function LoadingNotes({ error, isTooLarge, strangers, unusedColumns, tableNotes 
       {isTooLarge && (
         <Notice tone="danger" urgent>
           {t('tooLarge')}
+        </Notice>
+      )}
+      {leftOut.length > 0 && (
+        <Notice tone="warning" urgent>
+          {t('leftOut', { count: leftOut.length, names: formatList(leftOut, region) })}
         </Notice>
       )}
       {unusedColumns.length > 0 && (

@@ -4,6 +4,7 @@ import { isPartyList } from 'voting-sdk/ballot/form';
 import type { Bylaws, Labelled } from 'voting-sdk/bylaws/types';
 import { contestOf, isWritten, newOption, optionsOf } from '../draft';
 import { kindOf, marksEachSeat } from '../kinds';
+import { supportedRules } from '../methods';
 import type { OptionDraft, QuestionDraft } from '../model';
 import { countedBy } from './counting';
 import { adopted, documentOf, listLabel } from './document';
@@ -99,6 +100,18 @@ export function withFile(before: QuestionDraft, file: RulesFile, decided: Decide
   const relabelled = (option: OptionDraft, place: number): OptionDraft => ({ ...base.options[place], ...option });
   const options = document.candidates?.length ? question.options : question.options.map(relabelled);
   return { question: withKind({ ...question, options }, before), strangers };
+}
+
+/** The settings of a file that a question keeps only if they suit its method and ballot. */
+const DEPENDENT = ['ballot', 'conditions', 'marks', 'points', 'stv_limits', 'ties', 'total_points', 'unranked'] as const;
+
+const sizeOf = (setting: unknown): number => (Array.isArray(setting) ? setting.length : Number(Boolean(setting)));
+
+/** Returns the settings of a file that the question has not taken over in full. */
+export function settingsLeftOut(file: RulesFile, question: QuestionDraft): string[] {
+  // A question for lists may keep marks, although its own file states none.
+  const kept = { ...fileOf(question), marks: supportedRules(question.method, question.rules).limits };
+  return DEPENDENT.filter((name) => sizeOf(kept[name]) < sizeOf(file[name]));
 }
 
 /** Removes the rules, the labels and the groups. */

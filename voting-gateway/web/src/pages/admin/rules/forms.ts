@@ -92,8 +92,8 @@ function isPlainTie({ method, rules, isNominated }: QuestionDraft, last: LastSte
 
 /** Returns what settles a tie at last, or undefined if that is a step which only a file can state. */
 export function lastStepOf(question: QuestionDraft): LastStep | undefined {
-  const { ties } = question.rules;
-  if (ties?.length) return LAST_STEPS.find((step) => step === ties.at(-1));
+  const steps = stepsOf(question);
+  if (steps.length > 0) return LAST_STEPS.find((step) => step === steps.at(-1));
   const plain = tiesOf(question);
   return isPlainTie(question, plain) ? plain : 'lot';
 }
@@ -130,7 +130,7 @@ export function allWritten(question: QuestionDraft): QuestionDraft {
   // Nobody chose that rule for a poll, and with a document it would be none.
   const isPreset = isMotion || (question.isPoll && last === 'fail');
   const written = { ...question, ...withoutPlainQuorum(question), rules };
-  if (isPreset || rules.ties?.length || last === 'lot' || last !== question.ties) return written;
+  if (isPreset || stepsOf(question).length > 0 || last === 'lot' || last !== question.ties) return written;
   const settings = { 'earlier-stages': earlierStagesOf(question) };
   return { ...written, ties: null, rules: { ...rules, ...withLastStep({ ...question, settings }, last) } };
 }

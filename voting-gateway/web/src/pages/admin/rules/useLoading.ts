@@ -7,7 +7,7 @@ import type { QuestionDraft } from '../model';
 import type { QuestionUpdate } from '../steps/questionFields';
 import { useAsKind } from '../useAsKind';
 import { isQuorum } from './controls';
-import { fileOf, type RulesFile, withFile, withLabels } from './file';
+import { fileOf, type RulesFile, settingsLeftOut, withFile, withLabels } from './file';
 import { withoutQuorum } from './forms';
 import { type Reading, type ReadingRequest, readRules } from './service';
 import { openContestFor } from './useReading';
@@ -26,6 +26,8 @@ export interface Loading {
   isTooLarge: boolean;
   /** The candidates whose labels the last source had, but who are not on the ballot. */
   strangers: string[];
+  /** The settings of the last source that do not suit the question. */
+  leftOut: string[];
   /** The columns of the last table that no rule uses. */
   unusedColumns: string[];
   /** What else the last table had that was not read, in English. Later readings do not have the table. */
@@ -45,6 +47,7 @@ export function useLoading(question: QuestionDraft, onUpdate: QuestionUpdate): L
   const language = useLocale();
   const asKind = useAsKind();
   const [strangers, setStrangers] = useState<string[]>([]);
+  const [leftOut, setLeftOut] = useState<string[]>([]);
   const [unusedColumns, setUnusedColumns] = useState<string[]>([]);
   const [tableNotes, setTableNotes] = useState<string[]>([]);
   const [isTooLarge, setIsTooLarge] = useState(false);
@@ -55,7 +58,9 @@ export function useLoading(question: QuestionDraft, onUpdate: QuestionUpdate): L
       const base = document.conditions?.some(isQuorum) ? { ...now, ...withoutQuorum(now) } : now;
       return withFile(contest.motion && now.kind !== 'formalMotion' ? asKind(base, 'formalMotion') : base, document, contest);
     };
-    setStrangers(applied(question).strangers);
+    const loaded = applied(question);
+    setStrangers(loaded.strangers);
+    setLeftOut(settingsLeftOut(document, loaded.question));
     setUnusedColumns(unused);
     setTableNotes(notes);
     onUpdate((now) => applied(now).question);
@@ -73,6 +78,7 @@ export function useLoading(question: QuestionDraft, onUpdate: QuestionUpdate): L
     latest.current = source;
     setIsTooLarge(isLarge);
     setStrangers([]);
+    setLeftOut([]);
     setUnusedColumns([]);
     setTableNotes([]);
     if (isLarge) reset();
@@ -84,5 +90,5 @@ export function useLoading(question: QuestionDraft, onUpdate: QuestionUpdate): L
     setIsTooLarge(false);
     apply(reading, false);
   };
-  return { load, adopt, isPending, error, isTooLarge, strangers, unusedColumns, tableNotes };
+  return { load, adopt, isPending, error, isTooLarge, strangers, leftOut, unusedColumns, tableNotes };
 }
