@@ -109,7 +109,7 @@ pub fn check_offices_are_traceable(charter: &Charter) -> Result<(), Problem> {
                 return Err(Problem::worded(Code::InvalidDefinition, "refusal-office-after-motion", &values));
             }
             if let Some(post) = unvoted.iter().find(|post| post.elects(name)) {
-                let values: [(&str, &str); 3] = [("name", name), ("office", &post.title), ("title", title)];
+                let values: [(&str, &str); 3] = [("name", name), ("office", post.title), ("title", title)];
                 return Err(Problem::worded(Code::InvalidDefinition, "refusal-office-after-unopposed", &values));
             }
         }
