@@ -6501,6 +6501,10 @@ export interface components {
             status: string;
             /** @description Present if the ballot does not count, because its voter has been struck from the roll. */
             struck?: boolean;
+            /** @description The refusal in whole sentences, by language: `en`, and others such as `de` if it has been translated. */
+            translations?: {
+                [key: string]: string;
+            };
         };
         /**
          * BarredCandidate
