@@ -388,6 +388,8 @@ fn no_refusal_hands_the_count_to_another_sheet() {
         "Chair,Deputy\nAda van der Berg,Bob de la Cruz\nBob de la Cruz,Ada van der Berg",
         "Ada got 40 votes\nBob got 120 votes",
         "Late ballots\nAll of the late ones were for Fay",
+        "Result\nAda Clark 2010\nBob Smith 1850",
+        "Proxies\nCyd,12",
         "Who,Tally\nAda,|||||\nBob,III",
         "Ranking\nAda Bob Cyd\nBob Ada\nCyd Bob",
     ] {
@@ -397,6 +399,7 @@ fn no_refusal_hands_the_count_to_another_sheet() {
     assert!(read(YES_NO, &["Candidate,Yes,No\nAda,30,10\nBob,12,28", answers]).contains("2 sheets may have ballots"));
     for notes in [
         "Counted on Monday",
+        "Counted on 3 May 2026\nMeeting closed at 19:30\nCounted by Kim\nChecked by Lou",
         "Counted by the tellers.\nThe ballots are in the safe.",
         "Board election 2026\nCounted on 3 May",
         "Election,Board\nDate,2026-05-03\nSeats,2",

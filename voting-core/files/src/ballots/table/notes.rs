@@ -1,10 +1,12 @@
 //! Tells a sheet of notes from one with votes that cannot be read. In doubt, it is not notes.
 
 use std::collections::HashSet;
+use std::ops::RangeInclusive;
 
 use super::SAMPLE_ROWS;
-use super::vocabulary::{Heading, folded};
-use crate::table::Table;
+use super::cells::whole;
+use super::vocabulary::{Heading, folded, in_brackets, is_summary_label};
+use crate::table::{Row, Table};
 
 /// The most rows of a sheet that is taken for notes.
 const MAX_ROWS: usize = 30;
@@ -18,57 +20,73 @@ pub(super) fn is_only_notes(sheet: &Table, counted: &Table) -> bool {
 fn has_signs_of_votes(sheet: &Table) -> bool {
     let mut figures = 0;
     let mut seen = HashSet::new();
-    for cell in cells(sheet) {
-        if matches!(Heading::of(cell), Heading::Rank { .. }) {
-            return true;
-        }
-        if !is_date(cell) {
-            let are_marks = words(cell).next().is_none();
-            figures += usize::from(are_marks) + words(cell).filter(|word| is_figure(word)).count();
-        }
-        // Two sentences may well share a word.
-        let parts: Vec<&str> = if is_sentence(cell) { vec![cell] } else { words(cell).filter(|word| !is_figure(word)).collect() };
-        if !parts.into_iter().all(|part| seen.insert(part.to_lowercase())) {
-            return true;
+    for (at, row) in sheet.rows().enumerate() {
+        let label = row.cells().find(|cell| !cell.is_empty()).unwrap_or_default();
+        let has_known_label = is_summary_label(label) || Heading::of(label) == Heading::Metadata;
+        for cell in row.cells().filter(|cell| !cell.is_empty()) {
+            if matches!(Heading::of(cell), Heading::Rank { .. }) || (whole(cell).is_some() && !has_known_label) {
+                return true;
+            }
+            if !has_known_label {
+                figures += figures_in(cell, at == 0);
+            }
+            // Two sentences may well share a word.
+            let parts = if is_sentence(cell) { vec![cell] } else { words(cell).filter(|word| !is_number(word)).collect() };
+            if !parts.into_iter().all(|part| seen.insert(part.to_lowercase())) {
+                return true;
+            }
         }
     }
     figures > 1
 }
 
+/// Counts a cell's numbers and tallies, without dates, times and the year in a title.
+fn figures_in(cell: &str, is_title: bool) -> usize {
+    if words(cell).next().is_none() {
+        return 1;
+    }
+    let has_number_in =
+        |range: RangeInclusive<u16>| words(cell).any(|word| word.parse().is_ok_and(|number| range.contains(&number)));
+    let has_year = has_number_in(1990..=2099);
+    let has_date = has_year && has_number_in(1..=31);
+    let mut figures: usize = 0;
+    for piece in cell.split_whitespace() {
+        let is_time = piece.split_once(':').is_some_and(|(hour, minute)| hour.parse::<u8>().is_ok() && minute.len() >= 2);
+        let is_date = has_date && piece.matches(['-', '.', '/']).count() >= 2;
+        if !is_time && !is_date {
+            figures += words(piece).filter(|word| is_number(word)).count();
+        }
+    }
+    if has_date { figures.saturating_sub(2) } else { figures.saturating_sub(usize::from(has_year && is_title)) }
+}
+
 /// Whether a sheet has any word that could be part of a candidate's name on another.
 fn names_anybody_on(sheet: &Table, other: &Table) -> bool {
-    let own: HashSet<String> = cells(sheet).flat_map(words).map(folded).collect();
-    for cell in cells(other).filter(|cell| matches!(Heading::of(cell), Heading::Other | Heading::MaybeMetadata)) {
-        let is_name = |word: &&str| !is_figure(word) && (!is_sentence(cell) || !word.starts_with(char::is_lowercase));
-        if words(cell).filter(is_name).any(|word| own.contains(&folded(word))) {
+    let own: HashSet<String> = sheet.rows().flat_map(|row| row.cells()).flat_map(words).map(folded).collect();
+    let is_title = |row: &Row<'_>| other.width() > 1 && row.cells().filter(|cell| !cell.is_empty()).count() < 2;
+    for cell in other.rows().take(SAMPLE_ROWS).skip_while(is_title).flat_map(|row| row.cells()) {
+        let name = in_brackets(cell).map_or(cell, |(_, name)| name);
+        let is_part = |word: &&str| !is_number(word) && (!is_sentence(name) || !word.starts_with(char::is_lowercase));
+        if matches!(Heading::of(name), Heading::Other | Heading::MaybeMetadata)
+            && words(name).filter(is_part).any(|word| own.contains(&folded(word)))
+        {
             return true;
         }
     }
     false
 }
 
-/// Returns the first rows' cells that have any text.
-fn cells(sheet: &Table) -> impl Iterator<Item = &str> {
-    sheet.rows().take(SAMPLE_ROWS).flat_map(|row| row.cells()).filter(|cell| !cell.is_empty())
-}
-
 fn words(cell: &str) -> impl Iterator<Item = &str> {
     cell.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty())
 }
 
-/// Whether a cell reads like `Counted by the tellers`, and not like a list of names.
+/// Whether a cell reads like `Counted by Kim`, and not like a list of names.
 fn is_sentence(cell: &str) -> bool {
-    let small_words: HashSet<&str> = cell.split_whitespace().filter(|word| word.starts_with(char::is_lowercase)).collect();
-    cell.starts_with(char::is_uppercase) && small_words.len() > 1 && !cell.contains(['>', '|', ';', '=', '\n'])
-}
-
-/// Whether a cell is three parts of which one is a year, as in `3 May 2026` or `2026-05-03`.
-fn is_date(cell: &str) -> bool {
-    let parts: Vec<&str> = cell.split([' ', '-', '.', '/', ',']).filter(|part| !part.is_empty()).collect();
-    parts.len() == 3 && parts.iter().any(|part| part.parse::<u16>().is_ok_and(|year| (1990..2100).contains(&year)))
+    let has_small_word = words(cell).any(|word| word.starts_with(char::is_lowercase));
+    cell.starts_with(char::is_uppercase) && has_small_word && !cell.contains(['>', '|', ';', '=', '\n'])
 }
 
 /// Whether a word is a number, even a mistyped one, or a tally.
-fn is_figure(word: &str) -> bool {
+fn is_number(word: &str) -> bool {
     word.contains(char::is_numeric) || word.chars().all(|mark| "IlxX".contains(mark))
 }

@@ -52,7 +52,8 @@ pub(crate) fn choose_sheet(bytes: &[u8], options: &ReadOptions, meanings: &Meani
     let mut found = Vec::new();
     for (other, table) in tables.iter().enumerate() {
         // No fault may hand the count to another sheet.
-        if other == at || readable[other] || !is_only_notes(table, &tables[at]) {
+        let is_left_out = other != at && !readable[other] && is_only_notes(table, &tables[at]);
+        if !is_left_out {
             found.push(names[other].clone());
         }
     }

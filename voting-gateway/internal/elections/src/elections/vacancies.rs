@@ -46,21 +46,29 @@ struct Filling {
 /// Who has won a post's seats, and what follows from their number.
 struct Seating<'a> {
     members: Vec<Member<'a>>,
-    /// For each election, how many members came before it, and how many of those must have left to free its seats.
-    departures: Vec<(usize, u16)>,
+    /// One for each election.
+    departures: Vec<Departures>,
     under_way: Option<ElectionId>,
+}
+
+/// What the seats of one election imply about the members before it.
+struct Departures {
+    /// How many members came before it.
+    among: usize,
+    /// How many of those must have left to free its seats.
+    at_least: u16,
 }
 
 impl Seating<'_> {
     /// Returns how many of the members must have left so far.
     fn replaced(&self) -> u16 {
-        self.departures.iter().map(|(_, gone)| *gone).max().unwrap_or(0)
+        self.departures.iter().map(|gone| gone.at_least).max().unwrap_or(0)
     }
 
     /// Whether those who have `resigned` account for the seats of every by-election.
     fn is_explained_by(&self, resigned: &[String]) -> bool {
-        self.departures.iter().all(|(before, gone)| {
-            self.members[..*before].iter().filter(|member| resigned.contains(&member.name)).count() >= usize::from(*gone)
+        self.departures.iter().all(|gone| {
+            self.members[..gone.among].iter().filter(|member| resigned.contains(&member.name)).count() >= usize::from(gone.at_least)
         })
     }
 }
@@ -109,7 +117,7 @@ impl Post {
         let mut under_way = None;
         for filling in [&self.first].into_iter().chain(by_elections.iter().map(|(_, filling)| filling)) {
             let kept = self.first.seats.saturating_sub(filling.seats);
-            departures.push((members.len(), count(&members).saturating_sub(kept)));
+            departures.push(Departures { among: members.len(), at_least: count(&members).saturating_sub(kept) });
             for holder in &filling.winners {
                 let name = distinct_name(&holder.name, &members);
                 members.push(Member { name, holder, elected_in: &filling.called });

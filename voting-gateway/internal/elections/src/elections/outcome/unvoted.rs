@@ -79,13 +79,17 @@ pub(crate) fn unopposed(election: &ElectionState, title: &str, place: usize, nom
     let description = election.wording(&Wording::Description).unwrap_or_default();
     let posts = posts_in(description, &election.definition().contests);
     let Some(post) = posts.iter().find(|post| post.title == title).or(posts.get(place)) else { return nominees };
-    post.winners(nominees)
+    post.winners(&nominees)
 }
 
-/// Whether a text ends with an initial or a short title, such as `Dr`.
-fn ends_with_abbreviation(text: &str) -> bool {
+/// Whether a full stop after this text ends the sentence, and not an initial or a title such as `Dr`.
+fn ends_a_sentence(text: &str, nominees: &[String]) -> bool {
     const TITLES: [&str; 12] = ["Dr", "Dra", "Prof", "Rev", "Mr", "Mrs", "Ms", "Sr", "Sra", "Jr", "St", "Hr"];
-    text.rsplit([' ', '.', '-']).next().is_some_and(|word| word.chars().count() == 1 || TITLES.contains(&word))
+    let word = text.rsplit([' ', '.', '-']).next().unwrap_or_default();
+    if nominees.iter().any(|name| name.contains(&format!("{word}."))) {
+        return false;
+    }
+    nominees.iter().any(|name| text.ends_with(name.as_str())) || (word.chars().count() > 1 && !TITLES.contains(&word))
 }
 
 fn translation<'a>(election: &'a ElectionState, title: &str, language: Language) -> Option<&'a str> {
@@ -187,18 +191,26 @@ impl<'a> Post<'a> {
         contests.iter().any(|contest| contest.title == self.title)
     }
 
-    /// Returns the `nominees` whom it still names, and then any other names in it.
-    fn winners(&self, nominees: Vec<String>) -> Vec<String> {
-        let mut winners: Vec<String> = nominees.into_iter().filter(|name| self.elects(name)).collect();
-        let known: Vec<String> = winners.iter().flat_map(|name| self.parts(name)).collect();
+    /// Returns the names in it. The `nominees` show which commas and full stops belong to a name.
+    fn winners(&self, nominees: &[String]) -> Vec<String> {
         let names = self.names.unwrap_or_default();
-        // The organiser may have added a sentence after the last name, but a name can have a full stop too.
-        let ends_a_name = |text: &str| winners.iter().any(|name| text.ends_with(name.as_str())) || !ends_with_abbreviation(text);
-        let end = names.match_indices(". ").map(|(at, _)| at).find(|at| ends_a_name(&names[..*at])).unwrap_or(names.len());
-        for name in self.listed(&names[..end]) {
-            if !name.is_empty() && !name.split(". ").all(|part| known.iter().any(|other| is_same_name(part, other))) {
-                winners.push(name.to_owned());
+        // The organiser may have added a sentence after the last name.
+        let end = names.match_indices(". ").map(|(at, _)| at).find(|at| ends_a_sentence(&names[..*at], nominees));
+        let parts = self.listed(&names[..end.unwrap_or(names.len())]);
+        let mut winners = Vec::new();
+        let mut rest = parts.as_slice();
+        while rest.first().is_some_and(|part| !part.is_empty()) {
+            if let Some(nominee) = nominees.iter().find(|name| rest.starts_with(&self.listed(name))) {
+                winners.push(nominee.clone());
+                rest = &rest[self.listed(nominee).len()..];
+                continue;
             }
+            // One half of a name such as `Lee, Ada` may have been corrected.
+            let is_half_of =
+                |name: &String| matches!((self.listed(name).as_slice(), rest), ([a, b], [c, d, ..]) if a == c || b == d);
+            let length = if nominees.iter().any(is_half_of) { 2 } else { 1 };
+            winners.push(rest[..length].join(", "));
+            rest = &rest[length..];
         }
         winners
     }
@@ -251,12 +263,13 @@ mod tests {
             (&["Ada", "Bob"][..], "Ada", &["Ada"][..]),
             (&["Bo Li"], "Bo Li. We thank him", &["Bo Li"]),
             (&["Malcolm X"], "Malcolm X. We thank him", &["Malcolm X"]),
+            (&["Lee, Adda", "Ing. Kim"], "Lee, Ada and Ing. Kim", &["Lee, Ada", "Ing. Kim"]),
             (&["Mrs. Smyth"], "Mrs. Smith", &["Mrs. Smith"]),
             (&["Lee, Ada", "Bob"], "Lee, Ada and J. R. Ng", &["Lee, Ada", "J. R. Ng"]),
         ] {
             let description = elected(Language::ENGLISH, "Board", names);
-            let nominees = nominees.iter().map(ToString::to_string).collect();
-            assert_eq!(posts_in(&description, &[])[0].winners(nominees), expected);
+            let nominees: Vec<String> = nominees.iter().map(ToString::to_string).collect();
+            assert_eq!(posts_in(&description, &[])[0].winners(&nominees), expected);
         }
     }
 
