@@ -2,11 +2,11 @@
 //!
 //! The gateway's crates use this too. It is no part of the stable interface.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 use std::fs::{self, DirEntry, File};
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
-use std::time::{Duration, SystemTime};
+use std::time::{Duration, Instant, SystemTime};
 
 use parking_lot::Mutex;
 use serde::Serialize;
@@ -16,8 +16,8 @@ const DRAFT_PREFIX: &str = ".voting-draft-";
 /// No write takes this long, so an older draft belongs to a process that was killed.
 const MAX_DRAFT_AGE: Duration = Duration::from_hours(1);
 
-/// The folders that this process has searched for abandoned drafts. Some are large, and are written to under a lock.
-static SWEPT: Mutex<BTreeSet<PathBuf>> = Mutex::new(BTreeSet::new());
+/// When this process last searched each folder for abandoned drafts. Some are large, and are written to under a lock.
+static SWEPT: Mutex<BTreeMap<PathBuf, Instant>> = Mutex::new(BTreeMap::new());
 
 /// Replaces the file `name` in `folder` with a private one that holds this JSON.
 pub(crate) fn replace_json(folder: &Path, name: &str, value: &impl Serialize) -> io::Result<()> {
@@ -34,14 +34,23 @@ pub fn replace(path: &Path, bytes: &[u8]) -> io::Result<()> {
 pub fn swap(path: &Path, bytes: &[u8]) -> io::Result<()> {
     // Its name is random, because a command may write the same file as the server. Its mode is 0600.
     let mut file = NamedTempFile::with_prefix_in(DRAFT_PREFIX, path.with_file_name(""))?;
-    let is_first_write = SWEPT.lock().insert(path.with_file_name(""));
-    if is_first_write {
+    if is_sweep_due(path.with_file_name("")) {
         let _ = remove_abandoned_drafts(&file); // what stays only wastes space
     }
     file.as_file_mut().write_all(bytes)?;
     file.as_file().sync_all()?;
     file.persist(path)?;
     Ok(())
+}
+
+/// Once is not enough: a server that restarts at once finds its last draft still too young.
+fn is_sweep_due(folder: PathBuf) -> bool {
+    let mut swept = SWEPT.lock();
+    let is_due = swept.get(&folder).is_none_or(|last| last.elapsed() > MAX_DRAFT_AGE);
+    if is_due {
+        swept.insert(folder, Instant::now());
+    }
+    is_due
 }
 
 /// Removes the drafts that killed processes have left beside a new one.

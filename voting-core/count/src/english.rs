@@ -112,7 +112,6 @@ pub const ENGLISH: &[(&str, &str)] = &[
     ("limits-recount-keeping", "If a winner would break a limit, the other winners keep their seats, and the ballots are counted again without everyone who can no longer win."),
     ("label-values", "The candidates by “{label}”: {values}."),
     ("label-missing", "The rules do not record this label for {names}."),
-    ("label-missing-one", "The rules do not record this label for {names}."),
     ("label-unused", "The rules name {tags}, which no candidate has."),
     ("named-seats", "The winners get the seats in this order: {names}."),
     ("substitutes", "Up to {number} runners-up become substitutes, in order."),

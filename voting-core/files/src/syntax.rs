@@ -17,7 +17,6 @@ use crate::english::message;
 
 /// The message for a key that a table of TOML has twice.
 pub const TWICE: &str = "this key appears twice";
-const TOO_DEEP: &str = "too many lists and tables are inside each other";
 
 /// Where a value and its parts stand, in bytes.
 #[derive(Debug, Default)]
@@ -58,10 +57,14 @@ impl Flaw {
         Self { span, cause: message!("flaw-syntax").with("detail", detail) }
     }
 
+    fn too_deep(span: Range<usize>) -> Self {
+        Self { span, cause: message!("flaw-too-deep").into() }
+    }
+
     /// Takes a parser's error. The parsers do not know what a word processor does to a file, so that is looked for first.
     fn new(text: &str, span: Range<usize>, message: &str) -> Self {
         if message.contains("recurs") {
-            return Self::in_english(span, TOO_DEEP);
+            return Self::too_deep(span);
         }
         if message.contains("escape") || message.contains("unicode value") {
             return Self { span, cause: message!("flaw-backslash").into() };

@@ -132,7 +132,6 @@ sentence-limits-recount = Verletzen die Gewählten eine Grenze, scheidet die let
 sentence-limits-recount-keeping = Würde eine gewählte Person eine Grenze verletzen, behalten die übrigen Gewählten ihre Sitze, und es wird ohne alle neu ausgezählt, die nicht mehr gewinnen können.
 sentence-label-values = Die Kandidaturen nach „{ $label }“: { $values }.
 sentence-label-missing = Für { $names } ist diese Angabe in den Regeln nicht vermerkt.
-sentence-label-missing-one = Für { $names } ist diese Angabe in den Regeln nicht vermerkt.
 sentence-label-unused = Die Regeln nennen { $tags }, doch das trifft auf keine Kandidatur zu.
 sentence-named-seats = Die Gewählten erhalten die Sitze in dieser Reihenfolge: { $names }.
 sentence-substitutes = Bis zu { $number } Nächstplatzierte werden der Reihe nach Ersatzmitglieder.

@@ -132,7 +132,6 @@ sentence-limits-recount = If the winners break a limit, the lowest winner who br
 sentence-limits-recount-keeping = If a winner would break a limit, the other winners keep their seats, and the ballots are counted again without everyone who can no longer win.
 sentence-label-values = The candidates by “{ $label }”: { $values }.
 sentence-label-missing = The rules do not record this label for { $names }.
-sentence-label-missing-one = The rules do not record this label for { $names }.
 sentence-label-unused = The rules name { $tags }, which no candidate has.
 sentence-named-seats = The winners get the seats in this order: { $names }.
 sentence-substitutes = Up to { $number } runners-up become substitutes, in order.

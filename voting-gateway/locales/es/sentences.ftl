@@ -132,7 +132,6 @@ sentence-limits-recount = Si el resultado incumple un límite, se excluye a la �
 sentence-limits-recount-keeping = Si la elección de una persona incumple un límite, las demás personas elegidas conservan su puesto y se repite el recuento sin quienes ya no pueden ganar.
 sentence-label-values = Las candidaturas según «{ $label }»: { $values }.
 sentence-label-missing = Las reglas no recogen esta etiqueta para { $names }.
-sentence-label-missing-one = Las reglas no recogen esta etiqueta para { $names }.
 sentence-label-unused = Las reglas mencionan { $tags }, que no corresponde a ninguna candidatura.
 sentence-named-seats = Las personas elegidas reciben los puestos en este orden: { $names }.
 sentence-substitutes = Hasta { $number } de las siguientes personas clasificadas quedan como suplentes, por orden.

@@ -132,7 +132,6 @@ sentence-limits-recount = Si le résultat enfreint une limite, la dernière pers
 sentence-limits-recount-keeping = Si l’élection d’une personne enfreint une limite, les autres personnes élues gardent leur siège, et les bulletins sont recomptés sans toutes celles qui ne peuvent plus l’emporter.
 sentence-label-values = Les candidatures selon « { $label } » : { $values }.
 sentence-label-missing = Les règles n’indiquent pas cette mention pour { $names }.
-sentence-label-missing-one = Les règles n’indiquent pas cette mention pour { $names }.
 sentence-label-unused = Les règles citent { $tags }, ce qui ne correspond à aucune candidature.
 sentence-named-seats = Les personnes élues reçoivent les sièges dans cet ordre : { $names }.
 sentence-substitutes = Jusqu’à { $number } personnes classées ensuite deviennent suppléantes, dans l’ordre.

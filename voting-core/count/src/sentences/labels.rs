@@ -20,8 +20,7 @@ impl<'a> Context<'a> {
             let unused: Vec<Argument> = unused.into_iter().map(|(value, _)| tag(label, value).into()).collect();
             let unused = (!unused.is_empty()).then(|| Sentence::new("label-unused").with("tags", some_of(unused)));
             let without = self.without(label);
-            let without = (!without.is_empty())
-                .then(|| Sentence::counted("label-missing", without.len() == 1).with("names", some_of(without)));
+            let without = (!without.is_empty()).then(|| Sentence::new("label-missing").with("names", some_of(without)));
             let with_names = |(value, names): (&str, Vec<&str>)| detailed(value, some_of(names.into_iter().map(Argument::from)));
             let values = first_of(values.into_iter().map(with_names), MAX_VALUES);
             sentences.push(Sentence::new("label-values").with("label", label).with("values", values).and(without).and(unused));

@@ -7,7 +7,7 @@ use serde_json::{Map, Number, Value};
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
-use super::{Flaw, Spot, TOO_DEEP, TWICE, size};
+use super::{Flaw, Spot, TWICE, size};
 
 /// Several times the depth of any election. The parser's own limit leaves room for thousands of levels.
 const MAX_DEPTH: usize = 32;
@@ -68,7 +68,7 @@ fn table(text: &str, table: &DeTable<'_>, span: Range<usize>, depth: usize) -> R
 fn converted(text: &str, item: &Spanned<DeValue<'_>>, depth: usize) -> Result<(Value, Spot), Flaw> {
     let wrong = |message: &str| Flaw::in_english(item.span(), message);
     if depth > MAX_DEPTH {
-        return Err(wrong(TOO_DEEP));
+        return Err(Flaw::too_deep(item.span()));
     }
     let mut parts = BTreeMap::new();
     let value = match item.get_ref() {

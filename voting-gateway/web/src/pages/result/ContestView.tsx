@@ -196,8 +196,8 @@ function ShareNote({ account }: { account: Account }) {
   const isWeighed = key === 'roll' ? (roll.weight ?? roll.voters) !== roll.voters : weight !== ballots;
   const words = { whole: votes(whole), weighed: String(isWeighed) };
   // The base leaves out ballots for withdrawn options only if the count can tell them apart.
-  const isReduced = (key === 'ballots' && whole < weight - invalid - blank) || (key === 'all' && whole < weight - invalid);
-  if (isReduced && withdrawals.length > 0) return <p className="muted small">{t('standing', { ...words, base: key })}</p>;
+  const isReduced = key === 'ballots' && whole < weight - invalid - blank - (account.unopened?.weight ?? 0);
+  if (isReduced && withdrawals.length > 0) return <p className="muted small">{t('standing', words)}</p>;
   return <p className="muted small">{t(key === 'ballots' && kind === 'motion' ? 'motion' : key, words)}</p>;
 }
 

@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { hasFixedDates } from 'voting-sdk/api/dates';
-import type { Problem } from 'voting-sdk/api/problem';
+import { Problem } from 'voting-sdk/api/problem';
 import type { Election } from 'voting-sdk/api/types';
 import { useLive } from '../../app/live';
 import { networkQuery } from '../../services/network';
@@ -69,7 +69,7 @@ function Refusal({ election, failure, onDismiss }: { election: Election; failure
   const problemText = useProblemText();
   const region = useRegion();
   // The gateway refuses a ballot with the same codes whether voting was closed or cancelled.
-  const problem = election.phase === 'cancelled' ? ({ code: 'cancelled' } as Problem) : failure.problem;
+  const problem = election.phase === 'cancelled' ? new Problem({ code: 'cancelled', status: 409 }) : failure.problem;
   const isLate = TOO_LATE_CODES.includes(problem.code);
   const end = election.closed_at ?? (hasFixedDates(election) ? election.closes_at : undefined);
   const ended = end && Date.parse(end) < Date.now() ? t('lateAt', { time: formatTime(end, region, localZone()) }) : t('late');

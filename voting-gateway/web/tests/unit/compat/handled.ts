@@ -30,7 +30,7 @@ export const HANDLED: readonly Handled[] = [
     where: /^(meetings|useOpenQuestion|Wizard)-/,
     why: 'the editor has a function of this name',
   },
-  { feature: /BarcodeDetector/, where: /^codeField-/, why: 'asked for first' },
+  { feature: /BarcodeDetector/, where: /^ScanForm-/, why: 'asked for first' },
   { feature: /ArrayBuffer\.resize/, where: /^qrReader-/, why: 'the library has a function of this name' },
   { feature: /Intl\.supportedValuesOf/, where: /^draft-/, why: 'asked for first' },
   { feature: /createImageBitmap/, where: /^Photo-/, why: 'asked for first' },
