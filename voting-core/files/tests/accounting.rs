@@ -390,6 +390,10 @@ fn no_refusal_hands_the_count_to_another_sheet() {
         "Late ballots\nAll of the late ones were for Fay",
         "Result\nAda Clark 2010\nBob Smith 1850",
         "Proxies\nCyd,12",
+        "Postal votes\n,For,Against\nTotal,3,9",
+        "Change the date,3",
+        "Proxy,Vote\nKim,No",
+        "Postal votes\n9 against",
         "Who,Tally\nAda,|||||\nBob,III",
         "Ranking\nAda Bob Cyd\nBob Ada\nCyd Bob",
     ] {
@@ -401,8 +405,8 @@ fn no_refusal_hands_the_count_to_another_sheet() {
         "Counted on Monday",
         "Counted on 3 May 2026\nMeeting closed at 19:30\nCounted by Kim\nChecked by Lou",
         "Counted by the tellers.\nThe ballots are in the safe.",
-        "Board election 2026\nCounted on 3 May",
-        "Election,Board\nDate,2026-05-03\nSeats,2",
+        "Board election 2026\nCounted on 3 May 2026",
+        "Election,Board\nDate,2026-05-03 19:30",
         "Teller,Room\nKim,Hall\nLou,Attic",
     ] {
         assert_eq!(read("", &[notes, last_year]), "Eve; Fay", "{notes}");

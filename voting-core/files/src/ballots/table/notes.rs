@@ -4,9 +4,9 @@ use std::collections::HashSet;
 use std::ops::RangeInclusive;
 
 use super::SAMPLE_ROWS;
-use super::cells::whole;
-use super::vocabulary::{Heading, folded, in_brackets, is_summary_label};
-use crate::table::{Row, Table};
+use super::vocabulary::{Heading, folded, in_brackets};
+use crate::ballots::answers::side;
+use crate::table::Table;
 
 /// The most rows of a sheet that is taken for notes.
 const MAX_ROWS: usize = 30;
@@ -16,19 +16,13 @@ pub(super) fn is_only_notes(sheet: &Table, counted: &Table) -> bool {
     sheet.rows().len() <= MAX_ROWS && !has_signs_of_votes(sheet) && !names_anybody_on(sheet, counted)
 }
 
-/// Totals and marks need figures, and ballots repeat their answers or the names in them.
+/// Totals and marks need figures, and ballots have answers such as `No`, or repeat the names in them.
 fn has_signs_of_votes(sheet: &Table) -> bool {
-    let mut figures = 0;
     let mut seen = HashSet::new();
     for (at, row) in sheet.rows().enumerate() {
-        let label = row.cells().find(|cell| !cell.is_empty()).unwrap_or_default();
-        let has_known_label = is_summary_label(label) || Heading::of(label) == Heading::Metadata;
         for cell in row.cells().filter(|cell| !cell.is_empty()) {
-            if matches!(Heading::of(cell), Heading::Rank { .. }) || (whole(cell).is_some() && !has_known_label) {
+            if figures_in(cell, at == 0) > 0 || side(cell).is_some() || matches!(Heading::of(cell), Heading::Rank { .. }) {
                 return true;
-            }
-            if !has_known_label {
-                figures += figures_in(cell, at == 0);
             }
             // Two sentences may well share a word.
             let parts = if is_sentence(cell) { vec![cell] } else { words(cell).filter(|word| !is_number(word)).collect() };
@@ -37,7 +31,7 @@ fn has_signs_of_votes(sheet: &Table) -> bool {
             }
         }
     }
-    figures > 1
+    false
 }
 
 /// Counts a cell's numbers and tallies, without dates, times and the year in a title.
@@ -50,21 +44,25 @@ fn figures_in(cell: &str, is_title: bool) -> usize {
     let has_year = has_number_in(1990..=2099);
     let has_date = has_year && has_number_in(1..=31);
     let mut figures: usize = 0;
+    // A date in words has a day and a year.
+    let mut of_date = if has_date { 2 } else { usize::from(has_year && is_title) };
     for piece in cell.split_whitespace() {
         let is_time = piece.split_once(':').is_some_and(|(hour, minute)| hour.parse::<u8>().is_ok() && minute.len() >= 2);
         let is_date = has_date && piece.matches(['-', '.', '/']).count() >= 2;
-        if !is_time && !is_date {
+        if is_date {
+            of_date = 0;
+        } else if !is_time {
             figures += words(piece).filter(|word| is_number(word)).count();
         }
     }
-    if has_date { figures.saturating_sub(2) } else { figures.saturating_sub(usize::from(has_year && is_title)) }
+    figures.saturating_sub(of_date)
 }
 
 /// Whether a sheet has any word that could be part of a candidate's name on another.
 fn names_anybody_on(sheet: &Table, other: &Table) -> bool {
     let own: HashSet<String> = sheet.rows().flat_map(|row| row.cells()).flat_map(words).map(folded).collect();
-    let is_title = |row: &Row<'_>| other.width() > 1 && row.cells().filter(|cell| !cell.is_empty()).count() < 2;
-    for cell in other.rows().take(SAMPLE_ROWS).skip_while(is_title).flat_map(|row| row.cells()) {
+    let has_title = other.width() > 1 && other.row(0).is_some_and(|row| row.cells().filter(|cell| !cell.is_empty()).count() < 2);
+    for cell in other.rows().take(SAMPLE_ROWS).skip(usize::from(has_title)).flat_map(|row| row.cells()) {
         let name = in_brackets(cell).map_or(cell, |(_, name)| name);
         let is_part = |word: &&str| !is_number(word) && (!is_sentence(name) || !word.starts_with(char::is_lowercase));
         if matches!(Heading::of(name), Heading::Other | Heading::MaybeMetadata)

@@ -85,11 +85,12 @@ pub(crate) fn unopposed(election: &ElectionState, title: &str, place: usize, nom
 /// Whether a full stop after this text ends the sentence, and not an initial or a title such as `Dr`.
 fn ends_a_sentence(text: &str, nominees: &[String]) -> bool {
     const TITLES: [&str; 12] = ["Dr", "Dra", "Prof", "Rev", "Mr", "Mrs", "Ms", "Sr", "Sra", "Jr", "St", "Hr"];
-    let word = text.rsplit([' ', '.', '-']).next().unwrap_or_default();
-    if nominees.iter().any(|name| name.contains(&format!("{word}."))) {
-        return false;
+    if nominees.iter().any(|name| text.ends_with(name.as_str())) {
+        return true;
     }
-    nominees.iter().any(|name| text.ends_with(name.as_str())) || (word.chars().count() > 1 && !TITLES.contains(&word))
+    let word = text.rsplit([' ', '.', '-']).next().unwrap_or_default();
+    let is_in_a_name = nominees.iter().any(|name| name.contains(&format!("{word}.")));
+    !is_in_a_name && word.chars().count() > 1 && !TITLES.contains(&word)
 }
 
 fn translation<'a>(election: &'a ElectionState, title: &str, language: Language) -> Option<&'a str> {
@@ -264,6 +265,7 @@ mod tests {
             (&["Bo Li"], "Bo Li. We thank him", &["Bo Li"]),
             (&["Malcolm X"], "Malcolm X. We thank him", &["Malcolm X"]),
             (&["Lee, Adda", "Ing. Kim"], "Lee, Ada and Ing. Kim", &["Lee, Ada", "Ing. Kim"]),
+            (&["Cyd Jr."], "Cyd Jr.. We thank him", &["Cyd Jr."]),
             (&["Mrs. Smyth"], "Mrs. Smith", &["Mrs. Smith"]),
             (&["Lee, Ada", "Bob"], "Lee, Ada and J. R. Ng", &["Lee, Ada", "J. R. Ng"]),
         ] {
