@@ -33,7 +33,12 @@ it('is ready only once the gateway has said so', async () => {
 it('words a refusal, leads to its step, and lists it among the tasks', async () => {
   const field = 'contests[0].rules.candidates';
   const translations = { en: 'The rules of “Chair” need the label “faculty”.' };
-  const refusal = { code: 'invalid_definition', field, detail: `${field}: the rules of \`Chair\` need the label \`faculty\``, translations };
+  const refusal = {
+    code: 'invalid_definition',
+    field,
+    detail: `${field}: the rules of \`Chair\` need the label \`faculty\``,
+    translations,
+  };
   const words = 'Question 1: The rules of “Chair” need the label “faculty”.';
   const id = await openChecklist(async () => Response.json({ refusal, earlier_labels: [] }));
   await sees(words);

@@ -35,7 +35,9 @@ it('leads to the election that is under way, and offers no second one', async ()
 });
 
 it('asks who has left before, and offers only the seats that are open', async () => {
-  server.getPosts.mockResolvedValue([{ key: 'board', title: 'Board', vacant: 1, holders: ['Ada', 'Bob'], substitutes: [], replaced: 1 }]);
+  server.getPosts.mockResolvedValue([
+    { key: 'board', title: 'Board', vacant: 1, holders: ['Ada', 'Bob'], substitutes: [], replaced: 1 },
+  ]);
   await show(<FillVacancy id="oldest" />, ['desk', 'admin']);
   await screen.findByText(/including the person whose seat has already been put to a new election/);
   expect(screen.queryByRole('button', { name: /Set up an election/ })).toBeNull();
