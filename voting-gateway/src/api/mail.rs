@@ -17,9 +17,7 @@ use voting_gateway_base::audit::note_links;
 use voting_gateway_base::limits::{MAX_PAGE_LEN, page_len};
 use voting_gateway_base::problem::Problem;
 use voting_gateway_base::secrets::sha256_hex;
-use voting_gateway_mail::template::{
-    EDITABLE_LANGUAGES, Kind, Language, Template, TemplateError, listed_languages, offered_languages,
-};
+use voting_gateway_mail::template::{Kind, Language, Template, TemplateError};
 use voting_gateway_mailings::mail::queue::{Delivery, DeliveryStatus, Mailing, MailingState, SkipReason, Totals};
 use voting_gateway_mailings::mail::{MailSettings, Pause, Retry, Templates, sample, wording};
 use voting_gateway_rolls::roll::Voter;
@@ -101,7 +99,7 @@ impl MailApi {
             return Err(Problem::with_second_status(Code::InvalidRequest, detail));
         }
         let settings = self.0.mail.mail_settings(election.id()).await?;
-        let (language, by) = (language.map_or(settings.language, language_of), caller.account.name.clone());
+        let (language, by) = (language.map_or(settings.language, Language::from), caller.account.name.clone());
         let usual = Mailing::new(kind, language, by, address_of(&caller), self.0.clock.now());
         let mailing = Mailing { words: check_templates(words, kind)?, hours_before_end, ..usual };
         let created = self.0.mail.start_mailing(election.id(), mailing).await?;
@@ -133,7 +131,7 @@ impl MailApi {
         let (_, election) = self.0.access.require_roll_manager(headers, &id).await?;
         // A client that sends back what it has read must not turn French into English.
         let before = self.0.mail.mail_settings(election.id()).await?.language;
-        let language = if language_model(before) == body.language { before } else { language_of(body.language) };
+        let language = if MailLanguage::from(before) == body.language { before } else { body.language.into() };
         let settings = MailSettings { recorded: body.recorded, language };
         if settings.recorded {
             self.0.mail.current().await?.check_can_send()?;
@@ -186,10 +184,10 @@ impl MailApi {
             let worded = election.as_ref().map_or(kind.into(), |election| wording(&self.0.mail, kind.into(), election));
             let words = |language: Language| {
                 let Template { subject, text } = worded.default_template(language);
-                MailWords { language: language_model(language), subject, text }
+                MailWords { language: language.into(), subject, text }
             };
             let placeholders = Kind::from(kind).placeholders().iter().map(|&name| name.to_owned()).collect();
-            UsualWords { kind, placeholders, words: EDITABLE_LANGUAGES.map(words).into() }
+            UsualWords { kind, placeholders, words: Language::EDITABLE.map(words).into() }
         };
         Ok(Json(kinds.map(usual).into()))
     }
@@ -383,7 +381,7 @@ impl MailApi {
         let kind = Kind::from(draft.kind);
         let words = check_templates(draft.words, kind)?;
         let language = match draft.language {
-            Some(language) => language_of(language),
+            Some(language) => language.into(),
             None => self.0.mail.mail_settings(election.id()).await?.language,
         };
         let voter = match draft.voter {
@@ -484,7 +482,7 @@ fn check_phase(kind: Kind, election: &ElectionState, is_concluded: bool) -> Resu
 }
 
 fn invalid_words(error: &TemplateError, language: Language) -> Problem {
-    let problem = Problem::new(Code::InvalidWords, format!("{error} ({})", language.tag()));
+    let problem = Problem::new(Code::InvalidWords, format!("{error} ({})", language.as_str()));
     let (id, placeholder) = match error {
         TemplateError::Unknown { unknown, .. } => ("reason-mail-placeholder", unknown.as_str()),
         TemplateError::NoLink => ("reason-mail-no-link", "link"),
@@ -497,31 +495,19 @@ fn invalid_words(error: &TemplateError, language: Language) -> Problem {
 
 fn check_templates(words: Vec<MailWords>, kind: Kind) -> Result<Templates, Problem> {
     let checked = words.into_iter().map(|MailWords { language, subject, text }| {
-        let language = language_of(language);
+        let language = Language::from(language);
         let words = Template { subject, text }.checked(kind).map_err(|error| invalid_words(&error, language))?;
         Ok((language, words))
     });
     checked.collect()
 }
 
-const fn language_of(model: MailLanguage) -> Language {
-    match model {
-        MailLanguage::En => Language::ENGLISH,
-        MailLanguage::De => Language::GERMAN,
-    }
-}
-
-/// A language that the enum lacks is reported as English.
-fn language_model(language: Language) -> MailLanguage {
-    if language == Language::GERMAN { MailLanguage::De } else { MailLanguage::En }
-}
-
 fn languages_model(language: Language) -> MailLanguages {
-    MailLanguages { language: language.tag().to_owned(), offered: offered_languages() }
+    MailLanguages { language: language.as_str().to_owned(), offered: Language::offered() }
 }
 
 fn settings_model(settings: MailSettings) -> MailSettingsModel {
-    MailSettingsModel { recorded: settings.recorded, language: language_model(settings.language) }
+    MailSettingsModel { recorded: settings.recorded, language: settings.language.into() }
 }
 
 pub(super) fn mailed_voter(delivery: Delivery) -> MailedVoter {
@@ -536,7 +522,7 @@ pub(super) fn mailed_voter(delivery: Delivery) -> MailedVoter {
 }
 
 pub(super) fn parse_language(tag: &str) -> Result<Language, Problem> {
-    Language::find(tag).ok_or_else(|| {
-        Problem::with_second_status(Code::InvalidRequest, format!("`language` must be one of {}", listed_languages()))
+    Language::of(tag).ok_or_else(|| {
+        Problem::with_second_status(Code::InvalidRequest, format!("`language` must be one of {}", Language::listed()))
     })
 }

@@ -212,7 +212,7 @@ impl MinutesApi {
         use voting_gateway_meetings::minutes::{Format, Issuer, Personal, Reader};
 
         let post = self.0.mail.current().await?;
-        let reader = Reader::new(language, time_zone, (post.language().tag(), post.zone()))?;
+        let reader = Reader::new(language, time_zone, (post.language().as_str(), post.zone()))?;
         // Without a public address, the one that the caller used is the best that is known.
         let host = || headers.get(poem::http::header::HOST).and_then(|host| host.to_str().ok()).unwrap_or_default().to_owned();
         let home = self.0.public_url.clone().unwrap_or_else(host);

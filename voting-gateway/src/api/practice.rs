@@ -49,7 +49,7 @@ impl PracticeApi {
         if !VOTERS.contains(&voters) {
             return Err(Problem::invalid_field("voters", format!("a practice has {} to {} voters", VOTERS.start(), VOTERS.end())));
         }
-        let language = body.language.as_deref().and_then(Language::find);
+        let language = body.language.as_deref().and_then(Language::of);
         let order = Order { owner: caller.account.id, original, voters, language, home: self.home(headers) };
         Ok(PracticeResponse::Started(Json(self.0.practices.start(order).await?.describe())))
     }

@@ -72,7 +72,7 @@ fn trustee_model(status: TrusteeStatus, shows_address: bool) -> MailedTrustee {
         turn: task.and_then(turn_model),
         email: mailbox.filter(|_| shows_address).map(|mailbox| display_address(&mailbox.address)),
         inherited: mailbox.is_some_and(|mailbox| mailbox.inherited_from.is_some()),
-        language: mailbox.map(|mailbox| mailbox.language.tag().to_owned()),
+        language: mailbox.map(|mailbox| mailbox.language.as_str().to_owned()),
         mailed_at: mailed_at.map(|at| at.to_string()),
         failure: failure.map(|reason| if shows_address { reason } else { HIDDEN_FAILURE.to_owned() }),
         next_at: next_at.map(|at| at.to_string()),

@@ -6,9 +6,8 @@ use chrono_tz::Tz;
 use voting_api::{ElectionPartner, GuardAlarm, GuardAlarmKind};
 use voting_core::state::{ElectionState, LedgerState};
 use voting_core::time::Timestamp;
-use voting_gateway_mail::template::format_time;
+use voting_gateway_mail::template::{Language, format_time};
 use voting_gateway_statements::objections::Objections;
-use voting_wording::Language;
 
 /// More alarms would bury the result. The partner's page has them all.
 const MAX_LISTED_ALARMS: usize = 10;
@@ -82,7 +81,7 @@ impl PartnerWords<'_> {
     fn title_of_vote(&self, alarm: &GuardAlarm) -> Option<String> {
         let vote = self.state.election(alarm.vote.as_ref()?.parse().ok()?)?;
         let is_own = vote.meeting_id() == Some(self.election.id()) && vote.is_called();
-        is_own.then(|| vote.charter().definition_in(self.language.tag()).title)
+        is_own.then(|| vote.charter().definition_in(self.language.as_str()).title)
     }
 
     fn objections(&self, now: Timestamp) -> Objections<'_, impl Fn(Timestamp) -> String> {
@@ -94,7 +93,7 @@ impl PartnerWords<'_> {
             is_of_vote: self.election.meeting_id().is_some(),
             now,
             time: move |at: Timestamp| format_time(at, zone, language),
-            language,
+            language: *language,
         }
     }
 

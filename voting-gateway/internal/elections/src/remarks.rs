@@ -2,16 +2,15 @@
 
 use chrono_tz::Tz;
 use voting_api::{CorrectionModel, ReplacedElection, RollRepair};
-use voting_gateway_mail::template::format_time;
+use voting_gateway_mail::template::{Language, format_time};
 use voting_gateway_statements::corrections::correction;
-use voting_wording::Language;
 
 /// Returns a paragraph about the replaced election, if there is one, and one for each correction.
 pub fn paragraphs(replaced: Option<&ReplacedElection>, corrections: &[CorrectionModel], words: Language, zone: Tz) -> Vec<String> {
     let corrected = corrections
         .iter()
         .filter(|made| made.carried_from.is_none())
-        .map(|made| correction(made, &time(&made.at, words, zone), words));
+        .map(|made| correction(made, &time(&made.at, words, zone), *words));
     replaced.map(|earlier| replacement(earlier, words)).into_iter().chain(corrected).collect()
 }
 

@@ -50,7 +50,7 @@ pub enum SmtpSettingsError {
     #[error("`{0}` is not a time zone: write it as `Europe/Vienna`")]
     TimeZone(String),
     /// The language is not supported.
-    #[error("mails are not available in the language `{0}`: choose one of {tags}", tags = super::template::listed_languages())]
+    #[error("mails are not available in the language `{0}`: choose one of {tags}", tags = super::template::Language::listed())]
     Language(String),
     /// TLS cannot be prepared.
     #[error("TLS cannot be used with `{server}`: {reason}")]

@@ -1,12 +1,9 @@
 //! Finds a language, and its texts. English stands in for a text that it lacks.
 
-use serde::{Deserialize, Deserializer, Serialize};
-
 use crate::catalogue::{Catalogue, FOLDERS, Values};
 
-/// A language that has a folder in `locales/`. It is stored as its tag.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-#[serde(transparent)]
+/// A language that has a folder in `locales/`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Language(&'static str);
 
 impl Language {
@@ -100,19 +97,6 @@ impl Language {
 
     fn own(self, id: &str, values: Values<'_>) -> Option<String> {
         Catalogue::of(self.0)?.format(id, values)
-    }
-}
-
-impl Default for Language {
-    fn default() -> Self {
-        Self::ENGLISH
-    }
-}
-
-/// A language that this build lacks is read as English, so that a stored mailing still goes out.
-impl<'de> Deserialize<'de> for Language {
-    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        Ok(Self::find(&String::deserialize(deserializer)?).unwrap_or_default())
     }
 }
 

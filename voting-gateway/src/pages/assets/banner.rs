@@ -19,6 +19,6 @@ pub(super) fn added_to(built: &str, prefix: &str) -> String {
 
 fn line(language: Language, prefix: &str) -> String {
     let [name, text, page] = ["practice-name", "practice-banner", "practice-page"].map(|id| escape_html(&language.text(id)));
-    let (tag, hidden) = (language.tag(), if language == Language::ENGLISH { "" } else { " hidden" });
+    let (tag, hidden) = (language.as_str(), if language == Language::ENGLISH { "" } else { " hidden" });
     format!("<p lang=\"{tag}\"{hidden}><strong>{name}</strong> {text} <a href=\"{prefix}/app/practice\" hidden>{page}</a></p>")
 }

@@ -6,9 +6,8 @@ use voting_api::full::Fields;
 use voting_api::{MeetingNotice, NoticeCandidate, NoticeItem, NoticeQuestion, ServerReason, is_kept_place};
 use voting_core::election::{Charter, Contest, ContestOption, Phase, Terms};
 use voting_core::state::{ElectionState, LedgerState};
-use voting_gateway_mail::template::as_shown;
 use voting_gateway_mail::template::own_rules::{Place, read_back};
-use voting_wording::Language;
+use voting_gateway_mail::template::{Language, as_shown};
 
 use super::item::{Item, Matter};
 use super::lots::exception_to_casting_vote;
@@ -128,7 +127,7 @@ fn own_rules(vote: &ElectionState, at: usize, rules: &Contest) -> BTreeMap<Strin
     let edition = crate::edition::expected_edition(vote);
     let worded = |language: Language| {
         let contest = as_shown(rules, at as u16, vote, language);
-        (language.tag().to_owned(), read_back(edition, vote.terms().rules_for(at, &contest), Place::of(true, at), language))
+        (language.tag().to_owned(), read_back(edition, vote.terms().rules_for(at, &contest), Place::of(true, at), *language))
     };
     Language::all().map(worded).collect()
 }

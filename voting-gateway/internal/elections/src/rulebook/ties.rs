@@ -30,7 +30,7 @@ pub fn tie_in_words(
     let mut tie = OpenTieModel::new(election, at, &outlook.tie);
 
     let texts = election.charter().definition_in(language.tag());
-    let shown = template::as_shown(texts.contests.get(usize::from(at))?, at, election, language);
+    let shown = template::as_shown(texts.contests.get(usize::from(at))?, at, election, language.into());
     tie.stake = stake_in_words(outlook.so_far.findings.as_ref()?, bylaws, &shown, language);
 
     tie.ask_for = what_to_ask(outlook, contest, bylaws);

@@ -23,7 +23,7 @@ pub fn rules_of(election: &ElectionState, scale: Option<Scale>, language: Option
     let texts = election.charter().definition_in(language.tag());
     let accounts = scale.map(|scale| as_read(election, scale, language)).unwrap_or_default();
     for (at, texts) in texts.contests.iter().enumerate() {
-        let contest = template::as_shown(texts, at as u16, election, language);
+        let contest = template::as_shown(texts, at as u16, election, language.into());
         let question = terms.rules_for(at, &contest);
         let stated = read_back(edition, question, Place::of(election.vote().is_some(), at), language);
         let mut rules = Fields::<ContestRules> { contest: at as u16, rules: stated, explanations: Vec::new() }.build();

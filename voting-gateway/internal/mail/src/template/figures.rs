@@ -116,7 +116,7 @@ impl Question<'_> {
 
     fn own(&self) -> OwnRules<'_> {
         let Self { account, texts: contest, working, edition, scale, is_in_meeting, language, .. } = *self;
-        OwnRules { account, contest, working, edition, scale, is_in_meeting, language }
+        OwnRules { account, contest, working, edition, scale, is_in_meeting, language: *language }
     }
 
     fn counted(&self) -> Counted<'_> {
@@ -142,7 +142,7 @@ impl Question<'_> {
             None => one_line(&language.verdict(verdict)),
         };
         match &self.account.misleading_sides {
-            Some(sides) => format!("{outcome}\n{}", one_line(&misleading_sides(sides, language))),
+            Some(sides) => format!("{outcome}\n{}", one_line(&misleading_sides(sides, *language))),
             None => outcome,
         }
     }

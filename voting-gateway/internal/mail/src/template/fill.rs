@@ -241,7 +241,7 @@ mod tests {
     #[test]
     fn whoever_has_no_name_is_greeted_all_the_same() {
         for (tag, greeting) in [("en", "Hello,"), ("de", "Guten Tag,"), ("fr", "Bonjour,"), ("es", "Hola:")] {
-            let text = written(draft("mail-invitation", Language::find(tag).unwrap(), "", "Board")).text;
+            let text = written(draft("mail-invitation", Language::of(tag).unwrap(), "", "Board")).text;
             assert!(text.starts_with(greeting), "{text}");
         }
     }

@@ -40,7 +40,7 @@ pub(super) struct Page<'a> {
 
 impl Page<'_> {
     pub(super) fn html(&self, blocks: &[Block<'_>]) -> String {
-        let language = self.language.tag();
+        let language = self.language.as_str();
         let heading = escape_html(self.heading);
         let colour = self.colour();
         let ink = self.ink();

@@ -30,12 +30,11 @@ use voting_core::text::{TextError, check_line};
 pub use figures::{Figures, Statement};
 pub use fill::{Draft, Values};
 pub(super) use html::{LOGO_PLACE, logo_row};
-pub use language::{EDITABLE_LANGUAGES, listed_languages, offered_languages};
+pub use language::Language;
 pub use notice::{Extent, NoticeStyle, NoticeText};
 pub use period::{Period, Sitting};
 pub use results::{Caption, Results, as_shown, marked_name, with_corrected_titles};
 pub use time::format_time;
-pub use voting_wording::Language;
 
 /// Longest subject in bytes.
 const MAX_SUBJECT_BYTES: usize = 300;

@@ -66,8 +66,8 @@ impl NoticeText {
             blocks.extend([Block::Heading(language.text("mail-notice-proxies")), paragraph(sentences)]);
         }
         let casting_vote = (notice.rules.casting_vote == Some(true)).then(|| language.text("mail-notice-casting-vote"));
-        let first = if style.is_second_call { None } else { quorum.and_then(|rule| first_call(language, rule)) };
-        let second = notice.rules.second_call_quorum.map(|rule| second_call(language, rule, style.is_second_call));
+        let first = if style.is_second_call { None } else { quorum.and_then(|rule| first_call(*language, rule)) };
+        let second = notice.rules.second_call_quorum.map(|rule| second_call(*language, rule, style.is_second_call));
         let rules: Vec<_> = [casting_vote, first, second].into_iter().flatten().collect();
         if !rules.is_empty() {
             blocks.extend([Block::Heading(language.text("mail-notice-rules")), paragraph(rules.join("\n"))]);

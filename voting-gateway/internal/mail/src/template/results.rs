@@ -74,8 +74,8 @@ impl Results {
         if !is_published && !is_announced {
             return false;
         }
-        let (definition, before) = (with_corrected_titles(election, language.tag()), self.all.len());
-        for ((account, working), texts) in own_rules::as_read(election, self.scale, language).iter().zip(&definition.contests) {
+        let (definition, before) = (with_corrected_titles(election, language.as_str()), self.all.len());
+        for ((account, working), texts) in own_rules::as_read(election, self.scale, *language).iter().zip(&definition.contests) {
             let statement = statements.iter().find(|statement| statement.contest == account.contest);
             let (texts, is_in_meeting) = (as_shown(texts, account.contest, election, language), election.vote().is_some());
             let question = Question {
@@ -97,7 +97,7 @@ impl Results {
             self.rows_left -= figures.rows.len();
             self.push(figures, caption);
         }
-        if let Some((struck, last)) = own_rules::struck(election, language).zip(self.all[before..].last_mut()) {
+        if let Some((struck, last)) = own_rules::struck(election, *language).zip(self.all[before..].last_mut()) {
             last.note = format!("{} {struck}", last.note).trim_start().to_owned();
         }
         self.all.len() > before

@@ -30,7 +30,7 @@ mod tests {
         assert_eq!(format_time(winter, Tz::Europe__Vienna, Language::GERMAN), "Freitag, 15. Januar 2027, 18:00 Uhr (MEZ)");
         assert_eq!(format_time(summer, Tz::Europe__Vienna, Language::GERMAN), "Freitag, 2. Juli 2027, 00:30 Uhr (MESZ)");
         assert_eq!(format_time(winter, Tz::America__Sao_Paulo, Language::ENGLISH), "Friday, 15 January 2027, 14:00 (UTC-03)");
-        let written = |tag: &str| format_time(summer, Tz::UTC, Language::find(tag).unwrap());
+        let written = |tag: &str| format_time(summer, Tz::UTC, Language::of(tag).unwrap());
         assert_eq!(written("fr"), "jeudi 1er juillet 2027 à 22\u{a0}h\u{a0}30 (UTC)");
         assert_eq!(written("es"), "jueves 1 de julio de 2027 a las 22:30 (UTC)");
     }

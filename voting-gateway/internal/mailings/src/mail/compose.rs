@@ -9,7 +9,7 @@ use voting_core::state::ElectionState;
 use voting_gateway_elections::agenda::venue;
 use voting_gateway_ledger::keyring::ElectionSecret;
 use voting_gateway_ledger::ledger::restores;
-use voting_gateway_mail::template::{Draft, EDITABLE_LANGUAGES, Kind, Language, Period, Template, Values};
+use voting_gateway_mail::template::{Draft, Kind, Language, Period, Template, Values};
 use voting_gateway_rolls::roll::Voter;
 
 use super::service::Mail;
@@ -150,9 +150,9 @@ async fn with_link(
     let language = language_for(voter.language.as_deref(), words, language);
     // The news of a correction has the title that its readers know.
     let definition = if kind == Kind::Corrected {
-        election.charter().definition_in(language.tag())
+        election.charter().definition_in(language.as_str())
     } else {
-        voting_gateway_mail::template::with_corrected_titles(election, language.tag())
+        voting_gateway_mail::template::with_corrected_titles(election, language.as_str())
     };
     let fixed = (definition.timing == Timing::Fixed).then(|| (definition.opens_at, election.closes_at()));
     let period = Period { fixed, is_open: election.phase() == Phase::Open };
@@ -201,7 +201,7 @@ pub(super) async fn addressee(mail: &Mail, election: &ElectionState, voter: &Vot
 /// Chooses a voter's language. An organiser's own text also goes to those in whose language they cannot write one.
 fn language_for(own: Option<&str>, words: Option<&Templates>, fallback: Language) -> Language {
     let has_own_text = words.is_some_and(|words| words.contains_key(&fallback));
-    own.and_then(Language::find).filter(|own| !has_own_text || EDITABLE_LANGUAGES.contains(own)).unwrap_or(fallback)
+    own.and_then(Language::of).filter(|own| !has_own_text || Language::EDITABLE.contains(own)).unwrap_or(fallback)
 }
 
 /// Starts a mail from the custom template for `language`, or else the default one.

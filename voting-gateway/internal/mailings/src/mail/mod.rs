@@ -179,7 +179,7 @@ impl Post {
     /// Sets the fallback language, such as `de`. The default is English. Returns `None` for an unsupported language.
     #[must_use]
     pub fn in_language(self, tag: &str) -> Option<Self> {
-        Some(Self { language: Some(Language::find(tag)?), ..self })
+        Some(Self { language: Some(Language::of(tag)?), ..self })
     }
 
     /// Returns the path of the public URL, such as `/voting`. It is empty at the root of a host.

@@ -165,7 +165,7 @@ impl Mail {
         usual: Language,
         is_on_paper: bool,
     ) -> Result<Letter, StoreError> {
-        let language = voter.language.as_deref().and_then(Language::find).unwrap_or(usual);
+        let language = voter.language.as_deref().and_then(Language::of).unwrap_or(usual);
         let code = voter.code(secret).to_string();
         let mut values = self.nomination_values(election, &voter.name, Some(&code), language);
         values.insert("access_code", code);
@@ -179,7 +179,7 @@ impl Mail {
 
     /// `secret` is the access code or the pass that the link carries.
     fn nomination_values(&self, election: &ElectionState, name: &str, secret: Option<&str>, language: Language) -> Values {
-        let (id, definition) = (election.id(), election.charter().definition_in(language.tag()));
+        let (id, definition) = (election.id(), election.charter().definition_in(language.as_str()));
         let link = secret.and_then(|secret| self.rolls.nominations_link(id, secret));
         Values::from([
             ("name", name.to_owned()),
@@ -219,7 +219,7 @@ impl NominationMail {
                 if mail.rolls.withholds_mail(self.election, label).await? {
                     return Ok(None);
                 }
-                let language = voter.language.as_deref().and_then(Language::find).unwrap_or(usual);
+                let language = voter.language.as_deref().and_then(Language::of).unwrap_or(usual);
                 // An organiser who has mailed no links may want members to sign in instead.
                 let has_mailed = mail.last_call(self.election).await?.is_some() || mail.has_mailed_links(self.election).await?;
                 let code = (has_mailed && voter.key.is_none()).then(|| voter.code(&secret).to_string());

@@ -219,7 +219,7 @@ impl Mail {
             return from_json(&found.value);
         }
         let election = self.ledgers.chains().election(election);
-        let original = election.and_then(|election| Language::find(&election.terms().languages()?.original));
+        let original = election.and_then(|election| Language::of(&election.terms().languages()?.original));
         Ok(MailSettings { recorded: false, language: original.unwrap_or_else(|| self.post().language()) })
     }
 

@@ -77,7 +77,7 @@ impl ProxyMail {
             return Ok(None);
         }
         let usual = mail.mail_settings(self.election).await?.language;
-        let language = recipient.language().and_then(Language::find).unwrap_or(usual);
+        let language = recipient.language().and_then(Language::of).unwrap_or(usual);
         let company = mail.rolls.company(&election, secret).await?;
         // A representative has no account, so their link is their only way in.
         let is_link_withheld = !recipient.is_representative() && !mail.has_mailed_links(self.election).await?;
@@ -181,7 +181,7 @@ impl Writer<'_> {
 
     fn values(&self) -> Values {
         let Self { mail, election, language, .. } = *self;
-        let (id, zone, definition) = (election.id(), mail.post().zone(), election.charter().definition_in(language.tag()));
+        let (id, zone, definition) = (election.id(), mail.post().zone(), election.charter().definition_in(language.as_str()));
         let code = self.recipient.code(self.company.secret()).filter(|_| !self.is_link_withheld);
         let link = code.and_then(|code| mail.rolls.link_with(id, code));
         let (page, advice) = match (self.is_link_withheld, election.is_meeting()) {

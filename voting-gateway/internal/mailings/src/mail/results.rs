@@ -33,7 +33,7 @@ impl Mail {
                     let run_offs = RunOffs::new(&self.ledgers, self.rolls.lineage(), &self.secret);
                     if election.phase() == Phase::Published {
                         for post in run_offs.posts_without_vote(election) {
-                            results.add_outcome(&post.title, post.summary_in(language.tag()));
+                            results.add_outcome(&post.title, post.summary_in(language.as_str()));
                         }
                     }
                     let outcomes = agenda::stated_outcomes(&state, run_offs, election);
@@ -70,9 +70,9 @@ fn write_election(
 ) {
     let mut statements = Vec::new();
     for outcome in outcomes.iter().filter(|outcome| outcome.has_history && election.phase() == Phase::Published) {
-        results.add_outcome(&outcome.title, outcome.summary_in(language.tag()));
+        results.add_outcome(&outcome.title, outcome.summary_in(language.as_str()));
         let round = outcome.round_of(&election.id().to_string());
-        if let Some(summary) = round.and_then(|round| round.summary_in(language.tag())) {
+        if let Some(summary) = round.and_then(|round| round.summary_in(language.as_str())) {
             statements.push(Statement { contest: outcome.contest, text: summary.to_owned() });
         }
     }
@@ -119,7 +119,7 @@ impl Report<'_> {
     fn write_item(&self, item: &AgendaItem, results: &mut Results) {
         let language = self.language;
         if self.single_question(item).is_some_and(agenda::is_vacant_post) {
-            results.add_outcome(&item.title, &describe_vacant(language, &item.title));
+            results.add_outcome(&item.title, &describe_vacant(*language, &item.title));
         }
         for (number, amendment) in (1_u64..).zip(&item.amendments) {
             let title = language.say("mail-figures-amendment", &[("number", &language.number(number)), ("title", &item.title)]);
@@ -149,7 +149,7 @@ impl Report<'_> {
         for outcome in matter.outcomes {
             let is_in_statement = is_one_step && outcome.rounds.iter().any(|round| !round.summary.is_empty());
             if outcome.has_history && !is_in_statement {
-                results.add_outcome(caption.title.unwrap_or(&outcome.title), outcome.summary_in(language.tag()));
+                results.add_outcome(caption.title.unwrap_or(&outcome.title), outcome.summary_in(language.as_str()));
             }
         }
         let with_remark = |first: Option<String>, second: Option<&str>| {
@@ -192,7 +192,7 @@ impl Report<'_> {
 
     /// Returns the text of an item's question, in the reader's language if its `first` vote has that, or else with its corrections.
     fn text_of<'b>(&'b self, item: &AgendaItem, first: &'b ElectionState) -> &'b str {
-        let translation = first.terms().languages().and_then(|languages| languages.translation(self.language.tag()));
+        let translation = first.terms().languages().and_then(|languages| languages.translation(self.language.as_str()));
         let translated = translation.and_then(|translation| Some(translation.contests.first()?.text.as_str()));
         if let Some(text) = translated.filter(|text| !text.is_empty()) {
             return text;
@@ -228,13 +228,13 @@ impl Report<'_> {
 
     /// Returns what to say of a vote's question, if its count is not the last word. A matter's only vote begins with the outcome.
     fn statement(&self, outcome: &QuestionOutcome, vote: &ElectionState, is_only_vote: bool) -> Option<Statement> {
-        let tag = self.language.tag();
+        let tag = self.language.as_str();
         let round = outcome.round_of(&vote.id().to_string())?;
         let mut lines = vec![round.summary_in(tag)?.to_owned()];
         for decision in agenda::casting_votes(self.meeting, vote) {
             if decision.contest == Some(round.contest) {
-                lines.push(declared::sentence(self.language, &decision));
-                lines.push(declared::chairs_word(self.language, &decision));
+                lines.push(declared::sentence(*self.language, &decision));
+                lines.push(declared::chairs_word(*self.language, &decision));
             }
         }
         if is_only_vote {
@@ -246,9 +246,9 @@ impl Report<'_> {
     }
 
     fn declaration(&self, decision: &DecisionModel) -> String {
-        let mut lines = vec![declared::sentence(self.language, decision)];
-        lines.extend(decision.unchecked_rules.get(self.language.tag()).map(|rules| rules.join(" ")));
-        lines.push(declared::chairs_word(self.language, decision));
+        let mut lines = vec![declared::sentence(*self.language, decision)];
+        lines.extend(decision.unchecked_rules.get(self.language.as_str()).map(|rules| rules.join(" ")));
+        lines.push(declared::chairs_word(*self.language, decision));
         lines.join("\n")
     }
 }

@@ -169,7 +169,7 @@ impl Invitation {
 
     fn write(&self, kind: Kind, recipient: &Recipient, link: String, post: &Post, occasion: &Occasion) -> Letter {
         let Occasion { is_open, is_meeting, .. } = *occasion;
-        let language = recipient.language.as_deref().and_then(Language::find).unwrap_or(post.language());
+        let language = recipient.language.as_deref().and_then(Language::of).unwrap_or(post.language());
         let address = recipient.address.as_deref().unwrap_or_default();
         // Hash the link, because a Message-ID is not secret.
         let mut id = format!("{address} {link} {}", self.reminds);
@@ -185,7 +185,7 @@ impl Invitation {
             id.push_str(&format!(" changed {changed_at}"));
         }
         let id = sha256_hex(&id);
-        let translation = occasion.languages.as_ref().and_then(|languages| languages.translation(language.tag()));
+        let translation = occasion.languages.as_ref().and_then(|languages| languages.translation(language.as_str()));
         let title = translation.map(|texts| &texts.title).filter(|title| !title.is_empty()).unwrap_or(&self.title);
         let mut values = Values::from([
             ("name", recipient.name.clone()),

@@ -30,8 +30,8 @@ impl StrikeMail {
         let Some(voter) = mail.rolls.voter(self.election, &self.label).await? else { return Ok(None) };
         let Some(address) = voter.working_address() else { return Ok(None) };
         let usual = mail.mail_settings(self.election).await?.language;
-        let language = voter.language.as_deref().and_then(Language::find).unwrap_or(usual);
-        let definition = election.charter().definition_in(language.tag());
+        let language = voter.language.as_deref().and_then(Language::of).unwrap_or(usual);
+        let definition = election.charter().definition_in(language.as_str());
         let is_secret = definition.secrecy.trustees().is_some();
         let values = Values::from([
             ("name", voter.name.clone()),

@@ -124,10 +124,10 @@ impl Issuer<'_> {
         // The meeting and its votes must be of the same moment, or a vote could lack its item.
         let state = self.ledgers.chains().of(election.id()).replica.state();
         let corrected = corrections(&state, election.id());
-        let words = reader.words();
+        let words = template::Language::from(reader.words());
         particulars.remarks = remarks::paragraphs(self.replaces.as_ref(), &corrected, words, reader.zone);
         particulars.remarks.extend(remarks::repairs(&self.repairs, self.is_roll_outdated, words, reader.zone));
-        particulars.remarks.extend(template::own_rules::struck(election, words));
+        particulars.remarks.extend(template::own_rules::struck(election, reader.words()));
         if let Some(partner) = &self.partner {
             let worded = PartnerWords { state: &state, election, partner, language: words, zone: reader.zone };
             particulars.remarks.extend(worded.reservations(self.now));
@@ -252,7 +252,7 @@ impl Reader {
 
     fn withdrawals(self, election: &ElectionState) -> Vec<Incident> {
         let texts = election.charter().definition_in(self.language.tag());
-        let words = self.words();
+        let words = template::Language::from(self.words());
         let withdrawn = election.withdrawals().iter().map(|withdrawal| {
             let name = texts.option_name(withdrawal.contest, withdrawal.option).unwrap_or_default();
             let place = Wording::Option { question: withdrawal.contest, option: withdrawal.option };

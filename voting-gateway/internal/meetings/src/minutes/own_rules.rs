@@ -17,7 +17,7 @@ pub(super) fn of(election: &ElectionState, scale: Scale, is_amendment: bool, lan
     for ((account, working), texts) in own_rules::as_read(election, scale, language).iter().zip(&texts.contests) {
         let worded = own_rules::OwnRules {
             account,
-            contest: &template::as_shown(texts, account.contest, election, language),
+            contest: &template::as_shown(texts, account.contest, election, language.into()),
             working,
             edition: election.edition(),
             scale,

@@ -37,7 +37,7 @@ pub(super) fn of(
         let name = texts.options.get(at).map_or(&option.name, |translated| &translated.name);
         let of_option = Wording::Option { question: account.contest, option: option.option };
         Choice {
-            name: template::marked_name(name, of_option, election, language),
+            name: template::marked_name(name, of_option, election, language.into()),
             votes: option.votes,
             share: option.share.clone(),
             total: (has_totals && template::own_rules::has_deciding_figure(account, option)).then(|| option.deciding.clone()),

@@ -57,7 +57,7 @@ type Words<'a> = &'a dyn Fn(Language) -> String;
 impl Ballot {
     /// `usual` is the language of a charter that does not state one.
     pub(super) fn of(charter: &Charter, usual: Language) -> Self {
-        let language = charter.terms.languages().and_then(|all| Language::find(&all.original)).unwrap_or(usual);
+        let language = charter.terms.languages().and_then(|all| Language::of(&all.original)).unwrap_or(usual);
         let sheets = charter.definition.contests.iter().enumerate().map(|(at, contest)| Sheet::of(charter, at, contest)).collect();
         Self { charter: charter.clone(), language, sheets }
     }
@@ -149,7 +149,7 @@ impl Ballot {
     /// The language of each translation, if the server can write in it.
     fn translations(&self) -> Vec<Option<Language>> {
         let all = self.charter.terms.languages().into_iter().flat_map(|languages| &languages.translations);
-        all.map(|translation| Language::find(&translation.language)).collect()
+        all.map(|translation| Language::of(&translation.language)).collect()
     }
 
     pub(super) fn into_charter(self) -> Charter {

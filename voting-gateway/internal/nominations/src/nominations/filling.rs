@@ -95,14 +95,14 @@ impl Book {
             let Some(at) = ballot.post(&post.title) else { continue };
             if slate.outcome == PostOutcome::Vacant {
                 ballot.sheets.remove(at);
-                ballot.describe(&|language: Language| describe_vacant(language, &post.title));
+                ballot.describe(&|language: Language| describe_vacant(*language, &post.title));
             } else if slate.outcome == PostOutcome::Unopposed && post.vote.is_none() {
                 ballot.sheets.remove(at);
-                ballot.describe(&|language: Language| describe_unopposed(language, &post.title, &slate.candidates, slate.seats));
+                ballot.describe(&|language: Language| describe_unopposed(*language, &post.title, &slate.candidates, slate.seats));
             } else {
                 ballot.sheets[at].finish();
                 if slate.candidates.len() < usize::from(slate.seats) {
-                    ballot.annotate(at, &|language: Language| describe_vacancies(language, slate.seats));
+                    ballot.annotate(at, &|language: Language| describe_vacancies(*language, slate.seats));
                 }
             }
         }

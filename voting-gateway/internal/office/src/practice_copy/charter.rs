@@ -5,7 +5,7 @@ use voting_core::count::bylaws::{Bar, Bylaws, Labelled};
 use voting_core::election::{Charter, Contest, MAX_TITLE_BYTES, ProxyRules, Quorum, Terms};
 use voting_core::entry::Procedure;
 use voting_gateway_elections::elections::own_rules::{is_given, needed_labels};
-use voting_wording::Language;
+use voting_gateway_mail::template::Language;
 
 /// Marks the title and its translations. Minutes, letters, mails and the bundle all take it from there.
 pub(super) fn marked(Charter { mut definition, terms }: Charter, language: Language) -> Charter {
@@ -13,7 +13,7 @@ pub(super) fn marked(Charter { mut definition, terms }: Charter, language: Langu
     let mut languages = terms.languages().cloned();
     let translations = languages.iter_mut().flat_map(|languages| &mut languages.translations);
     for translation in translations.filter(|translation| !translation.title.is_empty()) {
-        translation.title = marked_title(&translation.title, Language::find(&translation.language).unwrap_or_default());
+        translation.title = marked_title(&translation.title, Language::of(&translation.language).unwrap_or_default());
     }
     Charter { definition, terms: terms.with_languages(languages) }
 }

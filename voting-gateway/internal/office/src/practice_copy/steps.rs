@@ -13,11 +13,11 @@ use voting_gateway_elections::elections::custody::is_server_alone;
 use voting_gateway_elections::elections::derive::{Start, derive};
 use voting_gateway_ledger::files::Files;
 use voting_gateway_ledger::ledger::Ledgers;
+use voting_gateway_mail::template::Language;
 use voting_gateway_mailings::mail::Mail;
 use voting_gateway_meetings::meetings::Meetings;
 use voting_gateway_rolls::organisation::Organisation;
 use voting_gateway_rolls::roll::{List, Rolls, Unlisted, Voter};
-use voting_wording::Language;
 
 use super::charter::{Sizes, marked, without_nominations};
 use super::voters::{Shape, audiences};

@@ -18,7 +18,7 @@ use voting_gateway_base::problem::Problem;
 use voting_gateway_base::secrets::random_bytes;
 use voting_gateway_mail::account::{Endpoint, Login, SmtpSettingsError};
 use voting_gateway_mail::oauth::{self, Application, Consent, Secret, Tokens};
-use voting_gateway_mail::template::offered_languages;
+use voting_gateway_mail::template::Language;
 use voting_gateway_settings::{MAIL_PROVIDERS, MailProvider, Security};
 
 use self::vault::{Stored, StoredToken, Vault};
@@ -137,7 +137,7 @@ impl Mail {
             settings: stored.map(|stored| stored.settings),
             redirect_uri: self.redirect_uri(),
             presets: MAIL_PROVIDERS.iter().map(preset).collect(),
-            languages: offered_languages(),
+            languages: Language::offered(),
         })
     }
 

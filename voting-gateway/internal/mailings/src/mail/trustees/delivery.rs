@@ -125,7 +125,7 @@ impl Mail {
 }
 
 pub(super) fn values(election: &ElectionState, language: Language, name: &str, link: String) -> Values {
-    let definition = election.charter().definition_in(language.tag());
+    let definition = election.charter().definition_in(language.as_str());
     let (threshold, count) = definition.secrecy.trustees().map_or((0, 0), |all| (all.threshold, all.trustees.len()));
     Values::from([
         ("name", name.to_owned()),

@@ -81,7 +81,7 @@ impl List {
             // One approved member must not vouch for two voters.
             let id = if ids.insert(member) { member } else { Digest::of_parts("voting/partner-double/v1", &[&pseudonym.0]) };
             let name: String = name.chars().take(MAX_NAME_CHARS).collect();
-            let (email, language) = (email.as_deref().and_then(address::normalized), language.as_deref().and_then(Language::find));
+            let (email, language) = (email.as_deref().and_then(address::normalized), language.as_deref().and_then(Language::of));
             list.0.insert(pseudonym, Member { id, name: sanitize(&tidied(&name)), email, language, former: Vec::new() });
         }
         list

@@ -149,11 +149,11 @@ impl Turn<'_> {
     }
 
     fn language(&self, election: &ElectionState, member: &Member) -> Language {
-        member.language.or_else(|| Language::find(&election.terms().languages()?.original)).unwrap_or(self.writer.language)
+        member.language.or_else(|| Language::of(&election.terms().languages()?.original)).unwrap_or(self.writer.language)
     }
 }
 
 fn title_in(election: &ElectionState, language: Language) -> String {
-    let translation = election.terms().languages().and_then(|languages| languages.translation(language.tag()));
+    let translation = election.terms().languages().and_then(|languages| languages.translation(language.as_str()));
     translation.map(|texts| &texts.title).filter(|title| !title.is_empty()).unwrap_or(&election.definition().title).clone()
 }
