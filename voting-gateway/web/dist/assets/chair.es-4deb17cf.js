@@ -1,1 +1,0 @@
-export{default}from"./chair.en-4deb17cf.js"

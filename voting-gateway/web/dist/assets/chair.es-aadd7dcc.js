@@ -1,0 +1,1 @@
+export{default}from"./chair.en-aadd7dcc.js"

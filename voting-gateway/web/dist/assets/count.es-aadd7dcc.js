@@ -1,0 +1,1 @@
+export{default}from"./count.en-aadd7dcc.js"

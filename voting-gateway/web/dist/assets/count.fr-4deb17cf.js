@@ -1,1 +1,0 @@
-export{default}from"./count.en-4deb17cf.js"

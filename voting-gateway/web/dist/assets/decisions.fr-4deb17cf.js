@@ -1,1 +1,0 @@
-export{default}from"./decisions.en-4deb17cf.js"

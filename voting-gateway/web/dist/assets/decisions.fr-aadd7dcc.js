@@ -1,0 +1,1 @@
+export{default}from"./decisions.en-aadd7dcc.js"

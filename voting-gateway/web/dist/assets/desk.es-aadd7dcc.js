@@ -1,0 +1,1 @@
+export{default}from"./desk.en-aadd7dcc.js"

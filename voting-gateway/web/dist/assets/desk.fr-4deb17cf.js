@@ -1,1 +1,0 @@
-export{default}from"./desk.en-4deb17cf.js"

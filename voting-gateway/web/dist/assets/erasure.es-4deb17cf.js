@@ -1,1 +1,0 @@
-export{default}from"./erasure.en-4deb17cf.js"

@@ -1,0 +1,1 @@
+export{default}from"./erasure.en-aadd7dcc.js"

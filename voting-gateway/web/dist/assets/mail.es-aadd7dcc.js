@@ -1,0 +1,1 @@
+export{default}from"./mail.en-aadd7dcc.js"

@@ -1,1 +1,0 @@
-export{default}from"./mail.en-4deb17cf.js"

@@ -1,1 +1,0 @@
-export{default}from"./mailServer.en-4deb17cf.js"

@@ -1,0 +1,1 @@
+export{default}from"./mailServer.en-aadd7dcc.js"

@@ -1,1 +1,0 @@
-export{default}from"./members.en-4deb17cf.js"

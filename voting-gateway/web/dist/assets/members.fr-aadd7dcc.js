@@ -1,0 +1,1 @@
+export{default}from"./members.en-aadd7dcc.js"

@@ -1,1 +1,0 @@
-export{default}from"./network.en-4deb17cf.js"

@@ -1,0 +1,1 @@
+export{default}from"./network.en-aadd7dcc.js"

@@ -1,0 +1,1 @@
+export{default}from"./nominations.en-aadd7dcc.js"

@@ -1,1 +1,0 @@
-export{default}from"./nominations.en-4deb17cf.js"

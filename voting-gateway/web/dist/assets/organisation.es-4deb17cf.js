@@ -1,1 +1,0 @@
-export{default}from"./organisation.en-4deb17cf.js"

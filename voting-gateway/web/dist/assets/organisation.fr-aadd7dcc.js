@@ -1,0 +1,1 @@
+export{default}from"./organisation.en-aadd7dcc.js"

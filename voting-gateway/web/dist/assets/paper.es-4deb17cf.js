@@ -1,1 +1,0 @@
-export{default}from"./paper.en-4deb17cf.js"

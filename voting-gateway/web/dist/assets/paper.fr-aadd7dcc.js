@@ -1,0 +1,1 @@
+export{default}from"./paper.en-aadd7dcc.js"

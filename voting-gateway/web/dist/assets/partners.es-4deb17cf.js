@@ -1,1 +1,0 @@
-export{default}from"./partners.en-4deb17cf.js"

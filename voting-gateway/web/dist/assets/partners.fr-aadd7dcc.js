@@ -1,0 +1,1 @@
+export{default}from"./partners.en-aadd7dcc.js"

@@ -1,0 +1,1 @@
+export{default}from"./remedies.en-aadd7dcc.js"

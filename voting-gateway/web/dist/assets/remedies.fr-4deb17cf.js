@@ -1,1 +1,0 @@
-export{default}from"./remedies.en-4deb17cf.js"

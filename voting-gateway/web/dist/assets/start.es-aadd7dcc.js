@@ -1,0 +1,1 @@
+export{default}from"./start.en-aadd7dcc.js"

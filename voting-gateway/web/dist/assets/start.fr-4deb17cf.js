@@ -1,1 +1,0 @@
-export{default}from"./start.en-4deb17cf.js"

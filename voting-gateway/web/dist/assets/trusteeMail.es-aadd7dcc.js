@@ -1,0 +1,1 @@
+export{default}from"./trusteeMail.en-aadd7dcc.js"

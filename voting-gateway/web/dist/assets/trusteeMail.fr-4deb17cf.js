@@ -1,1 +1,0 @@
-export{default}from"./trusteeMail.en-4deb17cf.js"

@@ -1,1 +1,0 @@
-import{helper_r as e}from"./index-Bv0xFUeq.js";import{Tn as t}from"./application-QEuWSVLL.js";var n=e(t(),1),r=300;function i(e){let[t,i]=(0,n.useState)(e);return(0,n.useEffect)(()=>{let t=setTimeout(()=>i(e),e===``?0:r);return()=>clearTimeout(t)},[e]),t}export{i as t};

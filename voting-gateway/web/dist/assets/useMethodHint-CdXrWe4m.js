@@ -1,0 +1,1 @@
+import{o as e}from"./settings-CGITtHkh.js";import{dt as t}from"./ballot-DSqN7qMI.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};

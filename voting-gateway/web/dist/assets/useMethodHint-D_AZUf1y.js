@@ -1,1 +1,0 @@
-import{o as e}from"./settings-DrZ3-8K4.js";import{dt as t}from"./ballot-C7dWjBeq.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};

@@ -1,1 +1,0 @@
-export{default}from"./webhooks.en-4deb17cf.js"

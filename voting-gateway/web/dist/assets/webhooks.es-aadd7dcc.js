@@ -1,0 +1,1 @@
+export{default}from"./webhooks.en-aadd7dcc.js"
