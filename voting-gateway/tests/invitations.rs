@@ -39,7 +39,7 @@ async fn an_election_that_is_run_by_hand_needs_no_dates() {
 
     let fixed = json!({"title": "Board", "candidates": ["Ada"], "secrecy": "open", "start_date": "2040-01-01T00:00:00Z"});
     for (path, body, reason) in [
-        ("/elections".to_owned(), fixed, "end_date is missing"),
+        ("/elections".to_owned(), fixed, "needs both a start and an end"),
         (format!("/elections/{id}/mailings"), json!({"kind": "reminder", "hours_before_end": 24}), "no end date"),
     ] {
         let (status, problem) = gateway.post(&path, Some(&admin), body).await;
