@@ -1,29 +1,33 @@
 //! A cached index of a roll, sorted by name, for paging and searching.
 //!
 //! The store sorts voters by the hash of their label, so building the index reads them all. The versions of the buckets' totals
-//! show whether a cached index is still current.
+//! show which parts of a cached index are still current, and only the others are read again. Every bounce changes one, while
+//! organisers' pages ask every few seconds.
 
 use std::collections::HashMap;
-use std::sync::{Arc, Weak};
+use std::sync::Arc;
 use std::time::Duration;
 
 use data_encoding::BASE64URL_NOPAD;
 use futures_util::future::try_join_all;
 use parking_lot::Mutex;
+use tokio::time::{Instant, sleep_until};
 use voting_api::codes::Code;
 use voting_core::ids::ElectionId;
 use voting_core::seams::{Store, StoreError};
 use voting_gateway_base::jobs;
 use voting_gateway_base::problem::Problem;
-use voting_gateway_base::store::BUCKETS;
+use voting_gateway_base::store::{BUCKETS, Pager, from_json};
 use voting_gateway_lists::columns::display_address;
 use voting_gateway_lists::search::{Search, Searchable, plain_spelling};
 
 use super::contact::{ContactMethod, LetterMark};
-use super::{RollReader, Voter, count_key, find};
+use super::{PATH_PREFIX, Voter, count_key, find, tag};
 
-/// How long a directory is cached.
-const CACHE_TTL: Duration = Duration::from_secs(60);
+/// How long a directory is cached after its last use.
+const IDLE_TTL: Duration = Duration::from_secs(60);
+/// Even one that is in use is then read afresh, because a store that has lost a write gives its version to another.
+const MAX_AGE: Duration = Duration::from_secs(10 * 60);
 
 /// One voter in a directory.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -38,10 +42,11 @@ pub(super) struct Person {
     pub(super) email: Option<Box<str>>,
     pub(super) contact: ContactMethod,
     pub(super) mark: LetterMark,
+    bucket: char,
 }
 
 /// The index of one roll.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub struct Directory {
     stamp: Vec<Option<u64>>,
     people: Vec<Person>,
@@ -49,7 +54,16 @@ pub struct Directory {
 
 /// The cache of directories.
 #[derive(Debug, Default)]
-pub(crate) struct Directories(Mutex<HashMap<ElectionId, Weak<Directory>>>);
+pub(crate) struct Directories(Arc<Mutex<HashMap<ElectionId, Cached>>>);
+
+#[derive(Debug)]
+struct Cached {
+    directory: Slot,
+    used_at: Instant,
+}
+
+/// Its lock lets concurrent requests share one reading.
+type Slot = Arc<tokio::sync::Mutex<Arc<Directory>>>;
 
 /// A page of a roll.
 pub struct Page {
@@ -62,7 +76,7 @@ pub struct Page {
 }
 
 impl Person {
-    fn of(voter: Voter) -> Self {
+    fn of(voter: Voter, bucket: char) -> Self {
         let (contact, mark) = (ContactMethod::of(&voter), LetterMark::of(&voter));
         let name = plain_spelling(if voter.name.is_empty() { &voter.label } else { &voter.name }).into_boxed_str();
         let email = voter.email.filter(|email| !email.is_empty() && *email != voter.label).map(String::into_boxed_str);
@@ -70,7 +84,7 @@ impl Person {
         let stored_label = if shown_label == voter.label { "" } else { voter.label.as_str() };
         let by_address = Searchable::of(&[shown_label.as_str(), shown_email.as_str(), stored_label]);
         let by_name = Searchable::of(&[voter.name.as_str()]);
-        Self { name, label: voter.label.into_boxed_str(), by_name, by_address, email, contact, mark }
+        Self { name, label: voter.label.into_boxed_str(), by_name, by_address, email, contact, mark, bucket }
     }
 
     pub(super) fn is_called(&self, name: &str) -> bool {
@@ -101,17 +115,40 @@ impl Directory {
         self.people.iter().filter(move |person| words.finds(&[&person.by_name])).map(|person| &*person.label)
     }
 
-    async fn read(store: &dyn Store, election: ElectionId, stamp: Vec<Option<u64>>) -> Result<Self, StoreError> {
-        let mut people = Vec::new();
-        let mut reader = RollReader::new(store, election);
-        while let Some(voters) = reader.batch().await? {
-            people.extend(voters.into_iter().map(Person::of));
+    /// Returns the buckets that have another version in `stamp`. A new directory has no versions yet.
+    fn changed_buckets(&self, stamp: &[Option<u64>]) -> Vec<char> {
+        let mut changed = Vec::new();
+        for (place, bucket) in BUCKETS.chars().enumerate() {
+            if self.stamp.get(place) != stamp.get(place) {
+                changed.push(bucket);
+            }
+        }
+        changed
+    }
+
+    /// Replaces everybody in these buckets with `people`.
+    fn replace(&mut self, buckets: &[char], mut people: Vec<Person>, stamp: Vec<Option<u64>>) {
+        people.sort_unstable();
+        self.people.retain(|person| !buckets.contains(&person.bucket));
+        self.people.append(&mut people);
+        self.people.sort(); // this only merges the two sorted runs
+        self.people.shrink_to_fit();
+        self.stamp = stamp;
+    }
+}
+
+async fn read_people(store: &dyn Store, election: ElectionId, buckets: &[char]) -> Result<Vec<Person>, StoreError> {
+    let mut people = Vec::new();
+    for &bucket in buckets {
+        let mut pager = Pager::new(store, tag(election, bucket), PATH_PREFIX);
+        while let Some(page) = pager.page().await? {
+            for (_, found) in page {
+                people.push(Person::of(from_json(&found.value)?, bucket));
+            }
             jobs::pulse();
         }
-        people.sort_unstable();
-        people.shrink_to_fit();
-        Ok(Self { stamp, people })
     }
+    Ok(people)
 }
 
 /// Returns the versions of the buckets' totals. Every write to a bucket changes one.
@@ -124,21 +161,44 @@ impl Directories {
     /// Returns the current directory of a roll, from the cache if possible.
     pub(super) async fn get(&self, store: &dyn Store, election: ElectionId) -> Result<Arc<Directory>, StoreError> {
         let stamp = stamp(store, election).await?;
-        let cached = self.0.lock().get(&election).and_then(Weak::upgrade);
-        if let Some(known) = cached.filter(|known| known.stamp == stamp) {
-            return Ok(known);
+        let slot = self.slot(election);
+        let mut directory = slot.lock().await;
+        let changed = directory.changed_buckets(&stamp);
+        if !changed.is_empty() {
+            let people = read_people(store, election, &changed).await?;
+            // It is copied only while an earlier request still uses it.
+            Arc::make_mut(&mut *directory).replace(&changed, people, stamp);
         }
-        let made = Arc::new(Directory::read(store, election, stamp).await?);
+        Ok(Arc::clone(&*directory))
+    }
+
+    /// Returns a roll's place in the cache, and notes its use.
+    fn slot(&self, election: ElectionId) -> Slot {
+        let now = Instant::now();
         let mut all = self.0.lock();
-        all.retain(|_, other| other.strong_count() > 0);
-        all.insert(election, Arc::downgrade(&made));
-        drop(all);
-        let held = Arc::clone(&made);
-        tokio::spawn(async move {
-            tokio::time::sleep(CACHE_TTL).await;
-            drop(held);
-        });
-        Ok(made)
+        if let Some(cached) = all.get_mut(&election) {
+            cached.used_at = now;
+            return Arc::clone(&cached.directory);
+        }
+        let slot = Slot::default();
+        all.insert(election, Cached { directory: Arc::clone(&slot), used_at: now });
+        tokio::spawn(Self(Arc::clone(&self.0)).expire(election, now));
+        slot
+    }
+
+    /// Removes a directory once it is idle or too old.
+    async fn expire(self, election: ElectionId, made_at: Instant) {
+        let mut end = made_at + IDLE_TTL;
+        loop {
+            sleep_until(end).await;
+            let mut all = self.0.lock();
+            let Some(cached) = all.get(&election) else { return };
+            end = (cached.used_at + IDLE_TTL).min(made_at + MAX_AGE);
+            if end <= Instant::now() {
+                all.remove(&election);
+                return;
+            }
+        }
     }
 
     /// Returns the voters after a cursor who are included and match `search`, sorted by name.
@@ -172,3 +232,7 @@ impl Directories {
         Ok(Page { total: all as u64, found: found as u64, voters: voters.into_iter().flatten().collect(), next })
     }
 }
+
+#[cfg(test)]
+#[path = "directory_tests.rs"]
+mod tests;
