@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use voting_core::ballot::proxy_sequence;
 use voting_core::codec::Canonical as _;
 use voting_core::entry::{Act, PaperMark, PaperStep};
-use voting_core::seams::{Condition, KeyClass, Op};
+use voting_core::seams::{Condition, KeyClass, Op, StoreKey};
 use voting_gateway::backup::{self, Metadata};
 use voting_gateway::mail::{Letter, PostError, Postman as _, Security, SmtpPostman, SmtpSettings};
 use voting_gateway::testing::smtp::{MailServer, ReceivedMail, Treatment};
@@ -240,6 +240,27 @@ async fn reminders_reach_those_who_have_not_voted_and_a_vote_is_confirmed_withou
     let counts = send(&gateway, &admin, &id, "reminder").await;
     assert_eq!((&counts["sent"], &counts["voted"]), (&json!(1), &json!(1)), "{counts}");
     assert_eq!(recipients(&server.taken()), BTreeMap::from([("alice@example.com", 1), ("bob@example.com", 1)]));
+    gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_further_ballot_is_confirmed_without_reading_the_other_voters() {
+    let server = MailServer::start();
+    let (gateway, admin) = posting(&server).await;
+    let id = gateway.open(&admin, |new| new["revote"] = json!("last-counts")).await;
+    let settings = json!({"recorded": true, "language": "en"});
+    expect_status(200, gateway.ask(reqwest::Method::PUT, &format!("/elections/{id}/mailings"), Some(&admin), Some(settings)).await);
+    gateway.vote_as(&id, "alice", &key_of(1), marks(&[0])).await;
+    received(&server, 1).await;
+
+    // It comes before all others, and a sender that reads it gets no further.
+    let unreadable = StoreKey::new(format!("mail:{id}"), KeyClass::Account, "certified:0").unwrap();
+    gateway.network.store().put(unreadable, b"?".to_vec(), Condition::Any, None).await.unwrap();
+    gateway.vote_as(&id, "bob", &key_of(2), marks(&[0])).await;
+    assert_eq!(received(&server, 2).await[1].to, "bob@example.com");
+    let receipt = expect_status(201, gateway.vote(&id, &key_of(1), 2, marks(&[1])).await);
+    let mail = received(&server, 3).await.remove(2);
+    assert!(mail.data.replace("=\r\n", "").contains(receipt["code"].as_str().unwrap()), "{}", mail.data);
     gateway.stop().await;
 }
 

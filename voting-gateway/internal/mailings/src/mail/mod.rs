@@ -27,6 +27,7 @@ mod proxy_mail;
 pub mod queue;
 pub mod quota;
 mod recent;
+mod recent_voters;
 mod resend;
 mod results;
 mod sender;

@@ -12,9 +12,9 @@ use tokio::sync::watch;
 use tokio::time::sleep;
 use tracing::warn;
 use voting_api::MailTrouble;
-use voting_core::election::{Phase, RevoteRule};
+use voting_core::election::RevoteRule;
 use voting_core::ids::{BallotHash, ElectionId, Height, Pseudonym};
-use voting_core::seams::{Condition, KeyClass, Op, StoreError, StoreKey};
+use voting_core::seams::{Condition, KeyClass, Op, StoreError, StoreKey, Versioned};
 use voting_core::state::{ElectionState, LedgerState};
 use voting_core::time::Timestamp;
 use voting_gateway_accounts::accounts::is_placeholder;
@@ -36,6 +36,7 @@ use super::nominations::{self, NominationMail};
 use super::person;
 use super::proxy_mail::{self, ProxyMail};
 use super::queue::{ALERT_TAG, GLOBAL_TAG, LINK_TAG, tag, truncate_reason};
+use super::recent_voters::Look;
 use super::sender::{CLAIM_TIMEOUT, MAX_ATTEMPTS, Sender};
 use super::service::Mail;
 use super::strike_mail::{self, StrikeMail};
@@ -283,51 +284,71 @@ impl Sender {
             let election = key.path().strip_prefix(CONFIRMING_PREFIX).and_then(|id| state.election(id.parse().ok()?));
             let Some(election) = election else { continue };
             // The phase and the ballots come from one snapshot, so no ballot is missed.
-            let is_over = !matches!(election.phase(), Phase::Draft | Phase::Ready | Phase::Scheduled | Phase::Open);
-            let height = state.state_of(election.id()).map_or(Height(0), LedgerState::height);
-            if self.ballots.get(&election.id()) != Some(&election.ballots()) {
-                if !self.mail.ledgers.becomes_safe(election.id(), height, COPY_PATIENCE).await {
+            let look = Look::at(election, state.state_of(election.id()).map_or(Height(0), LedgerState::height));
+            if self.looks.get(&election.id()).is_none_or(|earlier| look.has_news_since(*earlier)) {
+                if !self.mail.ledgers.becomes_safe(election.id(), look.height, COPY_PATIENCE).await {
                     continue; // no mail says "recorded" before a receipt would
                 }
-                self.queue_confirmations(election).await?;
-                self.ballots.insert(election.id(), election.ballots());
+                self.queue_confirmations(election, look).await?;
             }
+            self.looks.insert(election.id(), look);
             let had_some = self.send_due(&tag(election.id()), stop).await?;
             has_sent |= had_some;
             let waiting = self.mail.store.list(&tag(election.id()), KeyClass::Account, NOTICE_PREFIX, None, 1).await?;
-            if is_over && waiting.is_empty() {
+            if look.is_over && waiting.is_empty() {
                 let _ = self.mail.store.delete(key, Condition::Version(found.version)).await; // retried on the next pass
-                self.ballots.remove(&election.id());
+                self.looks.remove(&election.id());
             }
         }
         Ok(has_sent)
     }
 
     /// Queues a confirmation for every ballot that has had none.
-    async fn queue_confirmations(&self, election: &ElectionState) -> Result<(), StoreError> {
-        let (store, tag) = (&self.mail.store, tag(election.id()));
-        let language = self.mail.mail_settings(election.id()).await?.language;
-        let may_vote_again = election.definition().revote != RevoteRule::FirstCounts;
-        let mut all = Pager::new(store.as_ref(), tag.as_str(), CERTIFIED_PREFIX);
+    async fn queue_confirmations(&self, election: &ElectionState, look: Look) -> Result<(), StoreError> {
+        let id = election.id();
+        let store = self.mail.store.as_ref();
+        let language = self.mail.mail_settings(id).await?.language;
+        let earlier = self.looks.get(&id).copied();
+        if let Some(voters) = look.voters_since(earlier, &self.mail.ledgers, election).await? {
+            for pseudonym in voters {
+                let key = RecordKind::CertifiedVoter.key(&[&id, &pseudonym])?;
+                if let Some(found) = store.get(&key).await? {
+                    self.queue_confirmation(election, key, found, language).await?;
+                }
+            }
+            return Ok(());
+        }
+        let mut all = Pager::new(store, tag(id), CERTIFIED_PREFIX);
         while let Some(page) = all.page().await? {
             for (key, found) in page {
-                let pseudonym: Option<Pseudonym> = key.path().strip_prefix(CERTIFIED_PREFIX).and_then(|text| text.parse().ok());
-                let counted = pseudonym.and_then(|pseudonym| own_ballot(election, &pseudonym));
-                let certified: CertifiedVoter = from_json(&found.value)?;
-                let Some(ballot) = counted.filter(|ballot| certified.told != Some(ballot.hash)) else { continue };
-                let notice = Notice::Recorded { election: election.id(), label: certified.label.clone(), language };
-                let mail = QueuedNotice::new(notice).put(&tag, self.mail.clock.now(), &ballot.hash.to_string())?;
-                let condition = Condition::Version(found.version);
-                let told = if may_vote_again {
-                    let value = to_json(&CertifiedVoter { told: Some(ballot.hash), ..certified })?;
-                    Op::Put { key, value, condition, expires_in: None }
-                } else {
-                    Op::Delete { key, condition }
-                };
-                was_written(store.batch(vec![mail, told]).await)?; // another sender may have done it
+                self.queue_confirmation(election, key, found, language).await?;
             }
         }
         Ok(())
+    }
+
+    /// Queues a confirmation for the voter who has this record, unless their ballot has had one.
+    async fn queue_confirmation(
+        &self,
+        election: &ElectionState,
+        key: StoreKey,
+        found: Versioned,
+        language: Language,
+    ) -> Result<(), StoreError> {
+        let pseudonym: Option<Pseudonym> = key.path().strip_prefix(CERTIFIED_PREFIX).and_then(|text| text.parse().ok());
+        let counted = pseudonym.and_then(|pseudonym| own_ballot(election, &pseudonym));
+        let certified: CertifiedVoter = from_json(&found.value)?;
+        let Some(ballot) = counted.filter(|ballot| certified.told != Some(ballot.hash)) else { return Ok(()) };
+        let notice = Notice::Recorded { election: election.id(), label: certified.label.clone(), language };
+        let mail = QueuedNotice::new(notice).put(&tag(election.id()), self.mail.clock.now(), &ballot.hash.to_string())?;
+        let condition = Condition::Version(found.version);
+        let told = if election.definition().revote == RevoteRule::FirstCounts {
+            Op::Delete { key, condition }
+        } else {
+            let value = to_json(&CertifiedVoter { told: Some(ballot.hash), ..certified })?;
+            Op::Put { key, value, condition, expires_in: None }
+        };
+        was_written(self.mail.store.batch(vec![mail, told]).await).map(drop) // another sender may have done it
     }
 
     /// Sends the due notices under one store tag.

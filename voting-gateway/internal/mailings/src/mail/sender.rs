@@ -40,6 +40,7 @@ use super::key_time::sortable_time;
 use super::queue::{
     self, ActiveMailing, Claim, Delivery, DeliveryStatus, InFlight, Mailing, MailingState, SkipReason, truncate_reason,
 };
+use super::recent_voters::Look;
 use super::service::Mail;
 use super::{CalendarEntry, Letter, Outstanding, Pause, PostError, Retry, compose};
 
@@ -119,8 +120,8 @@ pub(super) struct Sender {
     pub(super) is_new: bool,
     /// The version of each mailing that another sender has claimed, and when that version was first seen.
     watched: HashMap<(ElectionId, u32), (u64, Instant)>,
-    /// Each election's number of ballots when its confirmations were last queued.
-    pub(super) ballots: HashMap<ElectionId, u64>,
+    /// How far each election's confirmations have been queued.
+    pub(super) looks: HashMap<ElectionId, Look>,
     pace: Pace,
     /// Whether a mailing's time in this pass has ended while it waited for the pace.
     awaits_pace: bool,
@@ -193,7 +194,7 @@ impl Sender {
             name,
             is_new: true,
             watched: HashMap::new(),
-            ballots: HashMap::new(),
+            looks: HashMap::new(),
             pace,
             awaits_pace: false,
             pause: None,
