@@ -13,33 +13,8 @@ use voting_gateway_base::store::{BUCKETS, RecordKind};
 use super::Voter;
 use super::contact::{ContactMethod, LetterMark, MARK_BYTES};
 use super::directory::Person;
+use super::reach::Reach;
 use super::service::Rolls;
-
-/// The number of voters per contact method.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub struct Reach {
-    pub by_mail: u64,
-    pub by_letter: u64,
-    /// The part of `by_letter` whose letter was sent.
-    pub letters_out: u64,
-    pub own_key: u64,
-}
-
-impl Reach {
-    fn new<'a>(people: impl Iterator<Item = &'a Person>, sends_mail: bool, sent_letters: &BTreeSet<LetterMark>) -> Self {
-        people.fold(Self::default(), |mut reach, person| {
-            match person.contact.without_mail(sends_mail) {
-                ContactMethod::Mail => reach.by_mail += 1,
-                ContactMethod::OwnKey => reach.own_key += 1,
-                ContactMethod::Letter => {
-                    reach.by_letter += 1;
-                    reach.letters_out += u64::from(sent_letters.contains(&person.mark));
-                }
-            }
-            reach
-        })
-    }
-}
 
 /// The path of a bucket's marks.
 pub const LETTERS_PATH: &str = RecordKind::Letters.prefix();
@@ -48,12 +23,11 @@ fn key_of(election: ElectionId, bucket: char) -> Result<StoreKey, StoreError> {
     RecordKind::Letters.key(&[&election, &bucket])
 }
 
-/// Returns the marks of all sent letters.
-async fn sent_letters(store: &dyn Store, election: ElectionId) -> Result<BTreeSet<LetterMark>, StoreError> {
+/// Returns the marks of all sent letters as they are stored, by bucket.
+async fn sent_letters(store: &dyn Store, election: ElectionId) -> Result<Vec<Vec<u8>>, StoreError> {
     let records = BUCKETS.chars().map(async |bucket| store.get(&key_of(election, bucket)?).await);
     let records = try_join_all(records).await?;
-    let marks = records.iter().flatten().flat_map(|found| found.value.as_chunks::<MARK_BYTES>().0);
-    Ok(marks.copied().map(LetterMark).collect())
+    Ok(records.into_iter().flatten().map(|found| found.value).collect())
 }
 
 impl Rolls {
@@ -61,12 +35,12 @@ impl Rolls {
     pub async fn reach(&self, election: ElectionId, sends_mail: bool) -> Result<Reach, StoreError> {
         let directory = self.directories.get(self.store.as_ref(), election).await?;
         let sent_letters = sent_letters(self.store.as_ref(), election).await?;
-        Ok(Reach::new(directory.people().iter(), sends_mail, &sent_letters))
+        Ok(self.reaches.get(election, &directory, sent_letters, sends_mail, Reach::count))
     }
 
     /// Whether any letter is marked as sent.
     pub async fn has_letters_out(&self, election: ElectionId) -> Result<bool, StoreError> {
-        Ok(!sent_letters(self.store.as_ref(), election).await?.is_empty())
+        Ok(sent_letters(self.store.as_ref(), election).await?.iter().any(|marks| !marks.is_empty()))
     }
 
     /// Whether a letter with a voter's current code is marked as sent.

@@ -17,6 +17,7 @@ use super::label_index::Labels;
 use super::lineage::Lineage;
 use super::namesakes::Namesakes;
 use super::progress::Imports;
+use super::reach::Reaches;
 use super::scales::FixedScales;
 use super::voter::Voter;
 use super::weights::RollWeights;
@@ -39,6 +40,7 @@ pub struct Rolls {
     /// Serialises this gateway's changes, so that they do not compete for a sequence number.
     pub(super) lock: tokio::sync::Mutex<()>,
     pub(super) directories: Directories,
+    pub(super) reaches: Reaches,
     pub(super) imports: Imports,
     pub(super) addresses: Addresses,
     pub(super) labels: Labels,
@@ -72,6 +74,7 @@ impl Rolls {
             groups,
             lock: tokio::sync::Mutex::new(()),
             directories: Directories::default(),
+            reaches: Reaches::default(),
             addresses: Addresses::default(),
             labels: Labels::default(),
             namesakes: Namesakes::default(),
