@@ -77,6 +77,7 @@ mod assembly;
 pub mod audit;
 pub mod backup;
 pub mod config;
+mod content_coding;
 pub mod demo;
 mod deprecated;
 #[cfg(feature = "https")]

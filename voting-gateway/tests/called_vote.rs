@@ -1,9 +1,11 @@
 //! The news of a call brings the question along: complete, verified, written once, and only for those who may have it.
 
+use std::io::Read as _;
 use std::sync::Arc;
 
 use async_trait::async_trait;
 use bytes::Bytes;
+use flate2::read::GzDecoder;
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use parking_lot::Mutex;
 use poem::{Endpoint as _, http};
@@ -16,6 +18,38 @@ use voting_client::{BodyStream, Choice, Client, Error, MeetingDraft, ProxyRules,
 
 use crate::support::Gateway;
 use crate::support::mailing::eventually;
+
+/// The most that the news of a secret vote may weigh for the page, with its headers.
+const MAX_NEWS_BYTES: usize = 5_000;
+/// What the page asks for, and what a browser accepts.
+const PAGE_QUERY: &str = "question=true&proof=false";
+const BROWSER_CODINGS: &str = "gzip, deflate, br, zstd";
+
+/// A response as it was sent.
+struct Sent {
+    headers: http::HeaderMap,
+    body: Bytes,
+}
+
+impl Sent {
+    fn is_compressed(&self) -> bool {
+        self.headers.get("content-encoding").is_some_and(|coding| coding == "gzip")
+    }
+
+    fn json(&self) -> Value {
+        if !self.is_compressed() {
+            return serde_json::from_slice(&self.body).unwrap();
+        }
+        let mut text = Vec::new();
+        GzDecoder::new(self.body.as_ref()).read_to_end(&mut text).unwrap();
+        serde_json::from_slice(&text).unwrap()
+    }
+
+    fn bytes(&self) -> usize {
+        let head: usize = self.headers.iter().map(|(name, value)| name.as_str().len() + ": \r\n".len() + value.len()).sum();
+        head + self.body.len()
+    }
+}
 
 /// A phone's connection. It notes the requests, and may change what the gateway says about a meeting.
 struct Line {
@@ -84,6 +118,16 @@ impl Hall {
 
     fn path(&self, query: &str) -> String {
         format!("/meetings/{}?{query}", self.meeting.id())
+    }
+
+    /// Asks for the meeting, and accepts these content codings. The tests' usual client cannot read a compressed body.
+    async fn sent(&self, query: &str, token: &str, codings: &str) -> Sent {
+        let request = http::Request::get(self.path(query)).header("authorization", format!("Bearer {token}"));
+        let request = request.header("accept-encoding", codings).body(Bytes::new()).unwrap();
+        let response = HttpTransport::new(&self.gateway.url("")).unwrap().send(request).await.unwrap();
+        let headers = response.headers().clone();
+        let pieces: Vec<Bytes> = response.into_body().try_collect().await.unwrap();
+        Sent { headers, body: pieces.concat().into() }
     }
 
     /// Returns what Ada's phone makes of the vote that is being held.
@@ -208,5 +252,90 @@ async fn all_phones_get_the_very_same_bytes() {
         first.as_ptr() == second.as_ptr()
     })
     .await;
+    hall.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_news_of_a_secret_vote_reaches_the_page_within_its_budget() {
+    let hall = Hall::of(MeetingDraft::new("Annual meeting")).await;
+    // The news lists the earlier votes too.
+    for _ in 0..9 {
+        hall.meeting.ask(motion().by_name()).await.unwrap().cancel_full("It was a test.").await.unwrap();
+    }
+    let ada = hall.token("ada").await;
+    let height = hall.sent("", &ada, "identity").await.json()["height"].as_u64().unwrap();
+    let query = format!("after={height}&{PAGE_QUERY}");
+    let vote = hall.meeting.ask(motion()).await.unwrap();
+    let news = hall.sent(&query, &ada, BROWSER_CODINGS).await;
+    assert_eq!(news.json()["question"]["election"]["id"], vote.id().to_string());
+    assert!(news.bytes() <= MAX_NEWS_BYTES, "{} bytes", news.bytes());
+    hall.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn only_those_who_ask_get_the_news_compressed_or_without_the_proof() {
+    let hall = Hall::of(MeetingDraft::new("Annual meeting")).await;
+    hall.meeting.ask(motion()).await.unwrap();
+    let ada = hall.token("ada").await;
+    let (_, lean) = hall.gateway.get(&hall.path(PAGE_QUERY), Some(&ada)).await;
+    let (_, mut proven) = hall.gateway.get(&hall.path("question=true"), Some(&ada)).await;
+    let question = proven["question"].as_object_mut().unwrap();
+    assert!(question.remove("charter").is_some());
+    assert_ne!(question.insert("proof".to_owned(), json!("")).unwrap(), "");
+    assert_eq!(lean, proven);
+
+    for query in ["", PAGE_QUERY, "question=true"] {
+        // A new block between the two requests has a proof of its own.
+        eventually("both say the same", async || {
+            let plain = hall.sent(query, &ada, "br, gzip;q=0").await;
+            let compressed = hall.sent(query, &ada, BROWSER_CODINGS).await;
+            assert!(!plain.is_compressed() && compressed.is_compressed(), "{query}");
+            plain.json() == compressed.json()
+        })
+        .await;
+    }
+    hall.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_lean_question_does_not_reach_a_link_that_was_replaced_during_the_wait() {
+    let hall = Hall::of(MeetingDraft::new("Annual meeting").members_only()).await;
+    let ada = hall.token("ada").await;
+    let bob = hall.token("bob").await;
+    let height = hall.sent("", &ada, BROWSER_CODINGS).await.json()["height"].as_u64().unwrap();
+    let query = format!("after={height}&{PAGE_QUERY}");
+    let chair = async {
+        hall.meeting.roll().replace_link("bob").await.unwrap();
+        hall.meeting.ask(motion().by_name()).await.unwrap();
+    };
+    let (to_ada, to_bob, ()) =
+        tokio::join!(hall.sent(&query, &ada, BROWSER_CODINGS), hall.sent(&query, &bob, BROWSER_CODINGS), chair);
+    assert_eq!(to_ada.json()["question"]["standing"]["name"], "Ada");
+    assert_eq!(to_bob.json().get("question"), None);
+    hall.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn what_all_phones_share_is_compressed_once_and_a_standing_never() {
+    let hall = Hall::of(MeetingDraft::new("Annual meeting")).await;
+    hall.meeting.ask(motion()).await.unwrap();
+    let service = voting_gateway::build(&hall.gateway.state);
+    let pieces_for = async |token: &str, query: &str| -> Vec<Bytes> {
+        let request = poem::Request::builder().uri_str(hall.path(query)).header("authorization", format!("Bearer {token}"));
+        let response = service.get_response(request.header("accept-encoding", BROWSER_CODINGS).finish()).await;
+        response.into_body().into_bytes_stream().try_collect().await.unwrap()
+    };
+    let ada = hall.token("ada").await;
+    let bob = hall.token("bob").await;
+    // A new block between the requests has the question written again.
+    eventually("both get one copy of the meeting and of the vote", async || {
+        let first = pieces_for(&ada, PAGE_QUERY).await;
+        pieces_for(&ada, "question=true").await; // the other form must not displace this one
+        let second = pieces_for(&bob, PAGE_QUERY).await;
+        first.iter().zip(&second).filter(|(one, other)| one.as_ptr() == other.as_ptr()).count() == 2
+    })
+    .await;
+    let wire = pieces_for(&ada, PAGE_QUERY).await.concat();
+    assert!(String::from_utf8_lossy(&wire).contains(r#""standing":{"name":"Ada""#));
     hall.gateway.stop().await;
 }

@@ -17,7 +17,7 @@ use tokio::sync::watch;
 use tokio::task::JoinSet;
 use voting_client::Client;
 
-use crate::probe::Probe;
+use crate::probe::{Phone, Probe};
 
 /// Makes this program the server.
 pub(crate) const ARGUMENT: &str = "broadcaster";
@@ -35,7 +35,7 @@ impl Broadcaster {
     pub(crate) fn start() -> Self {
         let mut process = Command::new(std::env::current_exe().unwrap()).arg(ARGUMENT).stdout(Stdio::piped()).spawn().unwrap();
         let url = BufReader::new(process.stdout.take().unwrap()).lines().next().expect("the server ended").unwrap();
-        Self { process, chair: Client::new(&url).unwrap(), probe: Probe::new(&url) }
+        Self { process, chair: Client::new(&url).unwrap(), probe: Probe::new(&url, Phone::Program) }
     }
 
     /// Returns the time from the request that starts a broadcast until the last phone has all its bytes.

@@ -1,12 +1,15 @@
 //! The client's own transport, with a tally of the requests that wait for news.
 
+use std::io::Read as _;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use async_trait::async_trait;
 use bytes::Bytes;
+use flate2::read::GzDecoder;
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use poem::http;
+use poem::http::header::{ACCEPT_ENCODING, CONTENT_ENCODING};
 use tokio::sync::Semaphore;
 use url::Url;
 use voting_client::transport::HttpTransport;
@@ -14,8 +17,21 @@ use voting_client::{BodyStream, Client, Transport, TransportError};
 
 use crate::SETTLING_TIME;
 
+/// What browsers accept over HTTPS.
+const BROWSER_CODINGS: &str = "gzip, deflate, br, zstd";
+
+/// How a phone waits for news.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Phone {
+    /// As the web application does in a browser: for a compressed response without the proof.
+    Page,
+    /// As the Rust client does, which verifies the question.
+    Program,
+}
+
 /// Receives the response to each waiting request in full, and holds it back until [`Self::release`].
 pub(crate) struct Probe {
+    pub(crate) phone: Phone,
     transport: HttpTransport,
     requests: AtomicUsize,
     bytes: AtomicUsize,
@@ -26,8 +42,9 @@ pub(crate) struct Probe {
 }
 
 impl Probe {
-    pub(crate) fn new(url: &str) -> Arc<Self> {
+    pub(crate) fn new(url: &str, phone: Phone) -> Arc<Self> {
         Arc::new(Self {
+            phone,
             transport: HttpTransport::new(url).unwrap(),
             requests: AtomicUsize::new(0),
             bytes: AtomicUsize::new(0),
@@ -52,7 +69,7 @@ impl Probe {
         tokio::time::sleep(SETTLING_TIME).await;
     }
 
-    /// Returns the average length of the responses, once all phones have theirs.
+    /// Returns the average length of the responses as they were sent, with their headers, once all phones have theirs.
     pub(crate) async fn until_received(&self, phones: usize) -> usize {
         take(&self.received, phones).await;
         self.bytes.swap(0, Ordering::Relaxed) / phones
@@ -65,24 +82,39 @@ impl Probe {
 
 #[async_trait]
 impl Transport for Probe {
-    async fn send(&self, request: http::Request<Bytes>) -> Result<http::Response<BodyStream>, TransportError> {
+    async fn send(&self, mut request: http::Request<Bytes>) -> Result<http::Response<BodyStream>, TransportError> {
         self.requests.fetch_add(1, Ordering::Relaxed);
         if !request.uri().query().is_some_and(|query| query.starts_with("after=")) {
             return self.transport.send(request).await;
         }
+        if self.phone == Phone::Page {
+            *request.uri_mut() = format!("{}&proof=false", request.uri()).parse().unwrap();
+            request.headers_mut().insert(ACCEPT_ENCODING, http::HeaderValue::from_static(BROWSER_CODINGS));
+        }
         self.waiting.add_permits(1);
         // A second attempt would spoil the tally.
         let (head, body) = self.transport.send(request).await.expect("a waiting request failed").into_parts();
-        let pieces: Vec<Bytes> = body.try_collect().await.expect("a response broke off");
-        self.bytes.fetch_add(pieces.iter().map(Bytes::len).sum(), Ordering::Relaxed);
+        let mut pieces: Vec<Bytes> = body.try_collect().await.expect("a response broke off");
+        self.bytes.fetch_add(head_bytes(&head.headers) + pieces.iter().map(Bytes::len).sum::<usize>(), Ordering::Relaxed);
         self.received.add_permits(1);
         take(&self.released, 1).await;
+        if head.headers.contains_key(CONTENT_ENCODING) {
+            let mut text = Vec::new();
+            GzDecoder::new(pieces.concat().as_slice()).read_to_end(&mut text).unwrap();
+            pieces = vec![text.into()];
+        }
         Ok(http::Response::from_parts(head, stream::iter(pieces).map(Ok).boxed()))
     }
 
     fn url(&self) -> Option<Url> {
         self.transport.url()
     }
+}
+
+/// Returns the length of a response's head in HTTP/1.1.
+fn head_bytes(headers: &http::HeaderMap) -> usize {
+    let lines: usize = headers.iter().map(|(name, value)| name.as_str().len() + ": \r\n".len() + value.len()).sum();
+    "HTTP/1.1 200 OK\r\n\r\n".len() + lines
 }
 
 async fn take(permits: &Semaphore, count: usize) {

@@ -17,6 +17,7 @@ use voting_api::RollUnits;
 use voting_core::codec::Canonical as _;
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
+use voting_gateway_meetings::meetings::{QuestionForm, SharedJson};
 use voting_gateway_rolls::roll::Participant;
 
 use super::attendance::participant_in;
@@ -26,29 +27,44 @@ use crate::state::GatewayState;
 /// How long a hall waits for a block with a certificate of its own. Phones can show a question without the proof.
 const PROOF_WAIT: Duration = Duration::from_secs(1);
 
-/// Returns the two pieces of the JSON, if the caller is a member or a representative in the meeting.
+/// The two pieces of the JSON. `own` takes the place of the closing brace of `shared`.
+pub(super) struct QuestionJson {
+    pub(super) shared: SharedJson,
+    pub(super) own: Bytes,
+}
+
+/// Returns the question, if the caller is a member or a representative in the meeting.
 pub(super) async fn pieces(
     state: &GatewayState,
     headers: &HeaderMap,
     meeting: &ElectionState,
     vote: ElectionId,
     units: RollUnits,
-) -> Option<[Bytes; 2]> {
+    form: QuestionForm,
+) -> Option<QuestionJson> {
     let own = own_piece(state, headers, meeting).await?;
-    let shared = state.meetings.feeds.question(meeting.id(), vote, units, || shared_piece(state, vote).boxed()).await?;
-    Some([shared, own])
+    let shared = state.meetings.feeds.question(meeting.id(), vote, units, form, || shared_piece(state, vote, form).boxed()).await?;
+    Some(QuestionJson { shared, own })
 }
 
-/// Writes the opening brace, and the fields that are the same for everybody.
-async fn shared_piece(state: &GatewayState, vote: ElectionId) -> Option<Bytes> {
-    let proof = tokio::time::timeout(PROOF_WAIT, state.ledgers.election_proof(vote)).await.ok()?.ok()?;
+/// Writes the fields that are the same for everybody.
+async fn shared_piece(state: &GatewayState, vote: ElectionId, form: QuestionForm) -> Option<SharedJson> {
+    let proof = match form {
+        // The API's description requires the field, and generated clients refuse a response without it.
+        QuestionForm::Lean => String::new(),
+        QuestionForm::Proven => {
+            let proof = tokio::time::timeout(PROOF_WAIT, state.ledgers.election_proof(vote)).await.ok()?.ok()?;
+            STANDARD.encode(proof.to_canonical())
+        }
+    };
     let election = ElectionsApi(state.clone()).show(vote, None).await.ok()?.0;
-    let mut json = format!(r#"{{"election":{},"proof":"{}""#, election.to_json_string(), STANDARD.encode(proof.to_canonical()));
-    if election.sealing.is_some() {
+    let mut json = format!(r#"{{"election":{},"proof":"{proof}""#, election.to_json_string());
+    if form == QuestionForm::Proven && election.sealing.is_some() {
         let charter = state.meetings.current(vote).ok()?.charter();
         json += &format!(r#","charter":"{}""#, STANDARD.encode(charter.to_canonical()));
     }
-    Some(json.into())
+    json.push('}');
+    Some(SharedJson::new(json))
 }
 
 /// Writes the caller's own fields, and the closing brace.

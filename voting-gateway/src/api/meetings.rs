@@ -2,15 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use bytes::Bytes;
-use futures_util::stream;
+use poem::Request;
 use poem::http::HeaderMap;
-use poem::http::header::CONTENT_LENGTH;
-use poem::{Body, IntoResponse, Request, Response};
 use poem_openapi::param::{Path, Query};
-use poem_openapi::payload::{Json, Payload};
-use poem_openapi::registry::{MetaSchemaRef, Registry};
-use poem_openapi::types::{ToJSON as _, Type as _};
+use poem_openapi::payload::Json;
+use poem_openapi::types::ToJSON as _;
 use poem_openapi::{ApiResponse, OpenApi};
 use voting_api::full::{Fields, Meeting, MeetingList, NewElection, NewMeeting};
 use voting_core::election::Charter;
@@ -20,11 +16,12 @@ use voting_core::time::Timestamp;
 use voting_gateway_base::limits::MAX_MEETING_WAIT;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_ledger::ledger::visibility::is_visible;
-use voting_gateway_meetings::meetings::{Interest, declared_beside, needs_proceedings, with_audiences};
+use voting_gateway_meetings::meetings::{Interest, QuestionForm, declared_beside, needs_proceedings, with_audiences};
 use voting_gateway_rolls::roll::AudienceBuilder;
 
 use super::called_vote;
 use super::elections::ElectionsApi;
+use super::meeting_json::{GZIP, MeetingJson};
 use super::models::{SecrecyRule, TimingRule};
 use super::own_rules::Venue;
 use super::paging::{Paging, chronological};
@@ -32,6 +29,7 @@ use super::sealing::name_partner;
 use crate::access::as_meeting;
 use crate::accounts::Role;
 use crate::backup::announced::await_backup;
+use crate::content_coding::accepts;
 use crate::idempotency::Key;
 use crate::server::slots::Seat;
 use crate::state::GatewayState;
@@ -137,6 +135,9 @@ impl MeetingsApi {
         /// Whether a member or a representative also gets `question`, if a vote is being held that was called later than `after`.
         /// It saves them all other requests before they can see and verify that vote. Without it in the response, make those.
         question: Query<Option<bool>>,
+        /// Whether `question` has what it takes to verify the vote, as it does by default. If not, its `proof` is empty, and it has
+        /// no `charter`.
+        proof: Query<Option<bool>>,
     ) -> Result<MeetingResponse, Problem> {
         // A hall keeps thousands of these futures, so what comes before and after the wait is boxed.
         let id = Box::pin(self.admit(request, &id)).await?;
@@ -151,11 +152,14 @@ impl MeetingsApi {
                 () = Seat::abandoned(request.extensions().get()) => {}
             }
         }
-        if question.unwrap_or(false) {
-            Box::pin(self.show_with_question(request.headers(), id, after.0)).await
+        let mut json = if question.unwrap_or(false) {
+            let form = if proof.unwrap_or(true) { QuestionForm::Proven } else { QuestionForm::Lean };
+            Box::pin(self.json_with_question(request.headers(), id, after.0, form)).await?
         } else {
-            Box::pin(self.show(id)).await
-        }
+            Box::pin(self.json(id)).await?
+        };
+        json.is_compressed = accepts(request.headers(), GZIP);
+        Ok(MeetingResponse::Ok(json))
     }
 
     /// Replace a meeting's draft
@@ -236,18 +240,25 @@ impl MeetingsApi {
     async fn json(&self, id: ElectionId) -> Result<MeetingJson, Problem> {
         let meeting = self.0.meetings.current(id)?;
         let units = self.0.rolls.units(&meeting).await;
-        Ok(MeetingJson { meeting: self.0.meetings.feeds.view(id)?.json(units, Meeting::to_json_string), question: None })
+        let view = self.0.meetings.feeds.view(id)?;
+        Ok(MeetingJson { meeting: view.json(units, Meeting::to_json_string), question: None, is_compressed: false })
     }
 
     /// Adds the question, if its vote was called after the height `seen`.
-    async fn show_with_question(&self, headers: &HeaderMap, id: ElectionId, seen: Option<u64>) -> Result<MeetingResponse, Problem> {
+    async fn json_with_question(
+        &self,
+        headers: &HeaderMap,
+        id: ElectionId,
+        seen: Option<u64>,
+        form: QuestionForm,
+    ) -> Result<MeetingJson, Problem> {
         let (view, meeting) = (self.0.meetings.feeds.view(id)?, self.0.meetings.current(id)?);
         let units = self.0.rolls.units(&meeting).await;
         let question = match view.called_after(seen) {
-            Some(vote) => called_vote::pieces(&self.0, headers, &meeting, vote, units).await,
+            Some(vote) => called_vote::pieces(&self.0, headers, &meeting, vote, units, form).await,
             None => None,
         };
-        Ok(MeetingResponse::Ok(MeetingJson { meeting: view.json(units, Meeting::to_json_string), question }))
+        Ok(MeetingJson { meeting: view.json(units, Meeting::to_json_string), question, is_compressed: false })
     }
 
     /// Lets a caller follow a meeting. It returns only the id, because a request that waits must not keep an old state in memory.
@@ -287,37 +298,5 @@ impl MeetingsApi {
         let charter = charter.into_meeting(quorum);
         charter.check()?;
         Ok(charter)
-    }
-}
-
-/// The JSON of a [`Meeting`].
-pub(super) struct MeetingJson {
-    /// All but the question. Every request shares it.
-    meeting: Bytes,
-    question: Option<[Bytes; 2]>,
-}
-
-impl Payload for MeetingJson {
-    const CONTENT_TYPE: &'static str = <Json<Meeting> as Payload>::CONTENT_TYPE;
-
-    fn schema_ref() -> MetaSchemaRef {
-        Meeting::schema_ref()
-    }
-
-    fn register(registry: &mut Registry) {
-        Meeting::register(registry);
-    }
-}
-
-impl IntoResponse for MeetingJson {
-    fn into_response(self) -> Response {
-        let response = Response::builder().content_type(<Self as Payload>::CONTENT_TYPE);
-        let Self { mut meeting, question } = self;
-        let Some([shared, own]) = question else { return response.body(meeting) };
-        // The question goes before the closing brace. Joining the pieces would give each slow connection a copy of them all.
-        let brace = meeting.split_off(meeting.len().saturating_sub(1));
-        let pieces = [meeting, Bytes::from_static(br#","question":"#), shared, own, brace];
-        let length: usize = pieces.iter().map(Bytes::len).sum();
-        response.header(CONTENT_LENGTH, length).body(Body::from_bytes_stream(stream::iter(pieces.map(Ok::<_, std::io::Error>))))
     }
 }

@@ -31,6 +31,7 @@ mod links;
 mod mail;
 mod mail_server;
 mod meeting_copy;
+mod meeting_json;
 mod meetings;
 mod member;
 mod members;

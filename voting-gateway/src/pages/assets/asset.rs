@@ -8,9 +8,11 @@ use flate2::Compression;
 use flate2::write::GzEncoder;
 use hyper::body::Bytes;
 use poem::Response;
-use poem::http::header::{ACCEPT_ENCODING, CACHE_CONTROL, CONTENT_ENCODING, CONTENT_TYPE, ETAG, IF_NONE_MATCH, VARY};
-use poem::http::{HeaderMap, HeaderName, StatusCode};
+use poem::http::header::{CACHE_CONTROL, CONTENT_ENCODING, CONTENT_TYPE, ETAG, IF_NONE_MATCH, VARY};
+use poem::http::{HeaderMap, StatusCode};
 use sha2::{Digest as _, Sha256};
+
+use crate::content_coding::accepts;
 
 /// On a scale of 0 to 11. Level 11 takes three times as long to save 2%. The first request waits for the compression, which takes
 /// seconds in a debug build.
@@ -66,18 +68,17 @@ impl Asset {
 
     /// Responds with the file, or with 304 if the client's copy is current.
     pub(super) fn response(&self, cache: &'static str, headers: &HeaderMap) -> Response {
-        let text = |name: HeaderName| headers.get(name).and_then(|value| value.to_str().ok()).unwrap_or_default();
+        let known = headers.get(IF_NONE_MATCH).and_then(|value| value.to_str().ok()).unwrap_or_default();
         // The ETag is weak because all codings share it (RFC 9110, 8.8.1).
         let response = Response::builder()
             .header(CACHE_CONTROL, cache)
             .header(ETAG, format!("W/{}", self.etag))
             .header(VARY, "accept-encoding");
-        if text(IF_NONE_MATCH).split(',').any(|tag| tag.trim().trim_start_matches("W/") == self.etag) {
+        if known.split(',').any(|tag| tag.trim().trim_start_matches("W/") == self.etag) {
             return response.status(StatusCode::NOT_MODIFIED).finish();
         }
         let response = response.header(CONTENT_TYPE, self.content_type);
-        let accepted = text(ACCEPT_ENCODING);
-        let compressed = Coding::ALL.into_iter().filter(|coding| accepts(accepted, coding.name()));
+        let compressed = Coding::ALL.into_iter().filter(|coding| accepts(headers, coding.name()));
         match compressed.filter_map(|coding| Some((coding, self.compressed(coding)?))).next() {
             Some((coding, compressed)) => response.header(CONTENT_ENCODING, coding.name()).body(compressed.clone()),
             None => response.body(self.bytes.clone()),
@@ -89,15 +90,6 @@ impl Asset {
             || coding.compress(&self.bytes).ok().filter(|compressed| compressed.len() < self.bytes.len()).map(Bytes::from);
         if is_compressed(self.content_type) { None } else { self.compressed[coding as usize].get_or_init(compress).as_ref() }
     }
-}
-
-/// Whether an `Accept-Encoding` value allows the coding `name`.
-fn accepts(accepted: &str, name: &str) -> bool {
-    accepted.split(',').any(|coding| {
-        let mut parts = coding.split(';').map(str::trim);
-        let is_zero = |weight: &str| weight.split_once('=').is_some_and(|(_, value)| value.parse() == Ok(0.0));
-        parts.next().is_some_and(|named| named.eq_ignore_ascii_case(name)) && !parts.any(is_zero)
-    })
 }
 
 fn content_type(path: &str) -> &'static str {

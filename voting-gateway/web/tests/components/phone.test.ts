@@ -54,6 +54,12 @@ it('shows a called vote without another request, and asks again after the ballot
   await post('/open');
   await checkIn('alice');
   await signIn('alice');
+  const proofs = new Set<string | null>();
+  intercept('GET', `/meetings/${id}`, (request, send) => {
+    const { searchParams } = new URL(request.url);
+    if (searchParams.has('question')) proofs.add(searchParams.get('proof'));
+    return send(request);
+  });
   await visit(path);
   await sees('Waiting for the next vote');
   await settled();
@@ -65,6 +71,7 @@ it('shows a called vote without another request, and asks again after the ballot
   await motion('Boat', 'now');
   await find('radio', 'For');
   expect(asked).toEqual([]);
+  expect([...proofs]).toEqual(['false']);
   await voteFor();
   await eventually(() => expect(asked).toContain(`/elections/${id}/me`));
 });

@@ -227,9 +227,10 @@ complete! {
     pub struct CalledVote {
         /// The vote, as `GET /elections/{id}` shows it to a caller without a session.
         pub election: Election,
-        /// The proof that a quorum has certified it, as in `GET /elections/{id}/proof`.
+        /// The proof that a quorum has certified it, as in `GET /elections/{id}/proof`. Empty if the request has `proof=false`.
         pub proof: String,
-        /// Present if the vote is secret: the `definition` in `GET /elections/{id}/ceremony`, which has the term for the key.
+        /// Present beside the proof if the vote is secret: the `definition` in `GET /elections/{id}/ceremony`, which has the term for
+        /// the key.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub charter: Option<String>,
         /// The caller's attendance, proxies and ballots, as in `GET /elections/{id}/me`.

@@ -10,7 +10,6 @@ use std::num::NonZeroUsize;
 use std::sync::{Arc, OnceLock};
 use std::time::Duration;
 
-use bytes::Bytes;
 use lru::LruCache;
 use parking_lot::Mutex;
 use tokio::sync::watch;
@@ -21,6 +20,7 @@ use voting_gateway_base::problem::Problem;
 use voting_gateway_ledger::ledger::Ledgers;
 
 use super::latest::Latest;
+use super::shared_json::SharedJson;
 use super::view::{agenda_height, disclosed_vote, meeting_model, running_vote, vote_model, without_agenda};
 
 /// Far more meetings than one gateway has in session. A feed that drops out goes on for the requests that have it.
@@ -37,13 +37,22 @@ pub enum Interest {
     Turnout,
 }
 
+/// How much of a called vote a request wants.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum QuestionForm {
+    /// What it takes to show it.
+    Lean,
+    /// Also what it takes to verify it.
+    Proven,
+}
+
 /// A meeting as it has been since the height in its model.
 pub struct View {
     /// Without its agenda and what its votes disclose, so that it is quick to build and compare.
     pub model: Meeting,
     pub disclosed: Meeting,
     /// Its JSON, and the units in it.
-    pub json: OnceLock<(RollUnits, Bytes)>,
+    pub json: OnceLock<(RollUnits, SharedJson)>,
     running: Option<(Height, ElectionId)>,
     /// A member who votes again changes no turnout, but may no longer be among an item's early voters.
     replaced_ballots: u64,
@@ -56,11 +65,11 @@ impl View {
     }
 
     /// Returns the meeting as `write` serialises it. All who wait for a meeting share one such text.
-    pub fn json(&self, units: RollUnits, write: fn(&Meeting) -> String) -> Bytes {
+    pub fn json(&self, units: RollUnits, write: fn(&Meeting) -> String) -> SharedJson {
         let serialise = || {
             let mut meeting = self.disclosed.clone();
             meeting.units = units;
-            Bytes::from(write(&meeting))
+            SharedJson::new(write(&meeting))
         };
         // A draft's voters, who have the units, are written after the act that changes the view.
         let (written_with, json) = self.json.get_or_init(|| (units, serialise()));
@@ -83,8 +92,12 @@ pub struct Feed {
     pub turnout: watch::Sender<u64>,
     /// Held by the request that follows the ledger.
     pub follower: tokio::sync::Mutex<()>,
-    question: Latest<(ElectionId, Height, RollUnits), Option<Bytes>>,
+    /// One hall may ask for both forms, so neither must displace the other.
+    lean_question: LatestQuestion,
+    proven_question: LatestQuestion,
 }
+
+type LatestQuestion = Latest<(ElectionId, Height, RollUnits), Option<SharedJson>>;
 
 impl Feeds {
     pub(super) fn new(ledgers: Arc<Ledgers>) -> Self {
@@ -96,17 +109,22 @@ impl Feeds {
         self.refresh(id, &self.of(id))
     }
 
-    /// Returns a vote's question as `write` serialises it, which happens at most once for each block. A failure is shared too, so
-    /// that a hall does not repeat it in turn.
-    pub async fn question<F: Future<Output = Option<Bytes>>>(
+    /// Returns a vote's question as `write` serialises it, which happens at most once for each block and form. A failure is shared
+    /// too, so that a hall does not repeat it in turn.
+    pub async fn question<F: Future<Output = Option<SharedJson>>>(
         &self,
         meeting: ElectionId,
         vote: ElectionId,
         units: RollUnits,
+        form: QuestionForm,
         write: impl FnOnce() -> F,
-    ) -> Option<Bytes> {
+    ) -> Option<SharedJson> {
         let (feed, height) = (self.of(meeting), self.ledgers.chains().of(meeting).replica.state().height());
-        feed.question.get((vote, height, units), write).await
+        let latest = match form {
+            QuestionForm::Lean => &feed.lean_question,
+            QuestionForm::Proven => &feed.proven_question,
+        };
+        latest.get((vote, height, units), write).await
     }
 
     /// Returns once a meeting has changed after the height `after`, which may be never.

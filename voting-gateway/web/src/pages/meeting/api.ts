@@ -26,7 +26,7 @@ export const meetingQuery = (id: string) =>
 /** Returns the meeting at once if `query` is empty, or else when it has changed. */
 export const pollMeeting = (
   { id }: Meeting,
-  query: { after?: number; turnout?: boolean; question?: boolean },
+  query: { after?: number; turnout?: boolean; question?: boolean; proof?: boolean },
   signal: AbortSignal,
 ): Promise<Meeting> => responseBody(api.GET('/meetings/{id}', { params: { path: { id }, query }, signal }));
 

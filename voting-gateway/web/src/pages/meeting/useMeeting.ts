@@ -39,9 +39,9 @@ export function useMeeting(id: string, { turnout = false, onCall }: Following = 
     const first = client.getQueryData(queryKey);
     if (!isLoaded || first === undefined) return;
     let latest = first;
+    const called = onCall && { question: true, proof: false };
     const follower: Follower = {
-      poll: (after, signal) =>
-        pollMeeting(latest, { ...(after !== undefined && { after, turnout }), ...(onCall && { question: true }) }, signal),
+      poll: (after, signal) => pollMeeting(latest, { ...(after !== undefined && { after, turnout }), ...called }, signal),
       // The question is one member's at one moment, so it stays out of the cache that other pages read.
       onAnswer: ({ question, ...meeting }) => {
         if (question && meeting.current !== client.getQueryData(queryKey)?.current) onCall?.(question);
