@@ -16,6 +16,7 @@ use voting_core::ids::Height;
 use voting_core::seams::{Envelope, Ledger, LedgerError, MessageKind, NodeName, Transport};
 
 use super::{Blocks, Follow, WINDOW_BLOCKS};
+use crate::ledger::message_of_blocks;
 use crate::replica::Replica;
 
 /// A follower is dropped after this long without a request.
@@ -24,8 +25,6 @@ const FOLLOWER_TIMEOUT: Duration = Duration::from_secs(3);
 const MAX_FOLLOWERS: usize = 256;
 /// Followers that get a message at the same time. The transport may hold a copy for each.
 const MAX_UNFINISHED_SENDS: usize = 16;
-/// Blocks read at a time.
-const PAGE_BLOCKS: usize = voting_consensus::MAX_CATCH_UP_BLOCKS;
 
 /// Sends finalized blocks to followers.
 pub(crate) struct Server {
@@ -101,12 +100,10 @@ impl Server {
 
     /// Reads as many blocks as one message holds.
     async fn page(&self, from: Height, head: Height) -> Result<Vec<FinalizedBlock>, LedgerError> {
-        let mut blocks = match self.replica.recent(from) {
-            Some(first) if from == head => vec![first.block.as_ref().clone()],
-            _ => self.ledger.blocks(from, PAGE_BLOCKS).await?,
-        };
-        voting_consensus::trim_to_message(&mut blocks);
-        Ok(blocks)
+        match self.replica.recent(from) {
+            Some(only) if from == head && only.block.certificate.is_some() => Ok(vec![only.block.as_ref().clone()]),
+            _ => message_of_blocks(self.ledger.as_ref(), from).await,
+        }
     }
 
     async fn send(&self, followers: &[NodeName], blocks: Blocks) {

@@ -10,6 +10,7 @@ pub(crate) mod file;
 mod identity;
 pub(crate) mod log;
 mod memory;
+mod page;
 mod read_only;
 mod redb;
 mod rules;
@@ -19,6 +20,7 @@ mod writer;
 pub(crate) use self::copy::copy_missing_blocks;
 #[doc(hidden)]
 pub use self::examine::find_damage;
+pub(crate) use self::page::{MAX_PENDING_BYTES, message_of_blocks};
 pub use self::redb::RedbLedger;
 pub use memory::MemoryLedger;
 

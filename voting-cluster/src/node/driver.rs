@@ -26,6 +26,7 @@ use voting_core::seams::{JournalRecord, LedgerHead, MessageKind, NodeName, Trans
 
 use super::seat::Seat;
 use super::{NodeError, NodeStatus, Routes, Shared, finalize, intake, propose, publish, receive};
+use crate::ledger::message_of_blocks;
 use crate::shutdown;
 
 /// The capacity of the event queue. Further consensus messages are dropped, which the protocol tolerates.
@@ -230,9 +231,7 @@ impl Driver {
         for output in rest {
             self.execute(output).await?;
         }
-        for (finalized, candidate) in commits.into_iter().zip(candidates) {
-            publish::publish(&self.shared, Arc::new(finalized), &candidate).await;
-        }
+        publish::publish(&self.shared, commits, &candidates).await;
         self.shared.is_catching_up.store(self.engine.is_silenced() || self.engine.is_behind(), Ordering::Relaxed);
         let status = status_of(&self.shared, &self.engine);
         self.status.send_if_modified(|known| {
@@ -352,8 +351,7 @@ impl Driver {
 
     /// Answers a peer that lacks finalized blocks, with as many as fit one message.
     async fn answer_request(&self, to: AuthorityIndex, from: voting_core::Height) -> Result<(), NodeError> {
-        let mut blocks = self.shared.ledger.blocks(from, voting_consensus::MAX_CATCH_UP_BLOCKS).await?;
-        voting_consensus::trim_to_message(&mut blocks);
+        let blocks = message_of_blocks(self.shared.ledger.as_ref(), from).await?;
         if blocks.is_empty() {
             return Ok(());
         }

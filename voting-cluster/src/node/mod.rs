@@ -28,6 +28,8 @@ mod seat;
 mod settle;
 mod shared_work;
 mod short;
+#[cfg(test)]
+mod tests;
 mod tree;
 
 use std::collections::HashSet;
@@ -250,6 +252,9 @@ struct Shared {
     waiting_since: Mutex<Option<Duration>>,
     /// Whether this authority has lost its ledger and still abstains, or lacks blocks that it knows to be final.
     is_catching_up: AtomicBool,
+    /// How often final blocks have had the mempool judged again.
+    #[cfg(test)]
+    revalidations: std::sync::atomic::AtomicUsize,
     pace: Mutex<pace::Pace>,
     /// Wakes the proposer.
     work: Notify,
@@ -395,6 +400,8 @@ impl Node {
                 mempool: Mutex::new(Mempool::without_counting()),
                 waiting_since: Mutex::new(None),
                 is_catching_up: AtomicBool::new(false),
+                #[cfg(test)]
+                revalidations: 0.into(),
                 pace: Mutex::default(),
                 work: Notify::new(),
                 has_work: watch::Sender::new(false),

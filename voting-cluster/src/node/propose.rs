@@ -20,6 +20,7 @@ use super::pace::large_block_entries;
 use super::seat::Seat;
 use super::tree::Candidate;
 use crate::apply::block_between;
+use crate::ledger::MAX_PENDING_BYTES;
 use crate::mempool::Tip;
 use crate::task::blocking;
 
@@ -121,7 +122,7 @@ fn assemble_tail(shared: &Shared, seat: &Seat, view: View, parent: Parent, tip: 
     let state = applied.map_err(|error| debug!(%error, "no block can stand above the last one of the epoch")).ok()?.1;
     let block = Arc::new(Block { header, entries: Vec::new() });
     let tip = Tip { hash: block.hash(), state };
-    shared.tree.lock().insert(Arc::new(Candidate { entries: [].into(), applied: [].into(), tip }));
+    shared.tree.lock().insert(Arc::new(Candidate { parent: parent.hash, entries: [].into(), applied: [].into(), tip }));
     Some(block)
 }
 
@@ -131,7 +132,7 @@ fn parent_age(shared: &Shared, tip: &Tip) -> Duration {
 
 /// The entries that a block must contain.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Contents {
+pub(super) enum Contents {
     /// Nothing.
     Empty,
     /// At least one entry.
@@ -140,7 +141,7 @@ enum Contents {
     Any,
 }
 
-fn assemble(shared: &Shared, view: View, parent: Parent, tip: &Tip, contents: Contents) -> Option<Arc<Block>> {
+pub(super) fn assemble(shared: &Shared, view: View, parent: Parent, tip: &Tip, contents: Contents) -> Option<Arc<Block>> {
     let later = tip.state.timestamp().saturating_add(Duration::from_millis(1));
     let timestamp = shared.synced.now().max(later);
     let place = BlockContext { height: tip.state.height().next(), parent: parent.hash, timestamp, view };
@@ -151,9 +152,10 @@ fn assemble(shared: &Shared, view: View, parent: Parent, tip: &Tip, contents: Co
             return None;
         }
     };
+    let room = MAX_PENDING_BYTES.saturating_sub(shared.tree.lock().pending_bytes(parent.hash)).min(MAX_BLOCK_BYTES / 2);
     let (entries, applied) = match contents {
         Contents::Empty => (Vec::new(), Vec::new()),
-        Contents::Some | Contents::Any => shared.mempool().fill(&mut draft, shared.config.block_entries, MAX_BLOCK_BYTES / 2),
+        Contents::Some | Contents::Any => shared.mempool().fill(&mut draft, shared.config.block_entries, room),
     };
     if entries.is_empty() && contents == Contents::Some {
         return None;
@@ -161,7 +163,7 @@ fn assemble(shared: &Shared, view: View, parent: Parent, tip: &Tip, contents: Co
     let state = draft.finish();
     let block = Arc::new(block_between(&tip.state, &state, view, parent, &entries));
     let tip = Tip { hash: block.hash(), state };
-    let candidate = Arc::new(Candidate { entries: entries.into(), applied: applied.into(), tip });
+    let candidate = Arc::new(Candidate { parent: parent.hash, entries: entries.into(), applied: applied.into(), tip });
     shared.shared_work.note_built(&candidate);
     shared.tree.lock().insert(candidate);
     Some(block)
@@ -202,7 +204,12 @@ pub(super) async fn validate(shared: &Arc<Shared>, block: Arc<Block>) -> Result<
     let applying = Arc::clone(&entries);
     let applied = Arc::clone(&block);
     let (applied, state) = blocking(move || tip.state.apply(&applied.header, &applying)).await?;
-    shared.tree.lock().insert(Arc::new(Candidate { entries, applied: applied.into(), tip: Tip { hash, state } }));
+    shared.tree.lock().insert(Arc::new(Candidate {
+        parent: header.parent.hash,
+        entries,
+        applied: applied.into(),
+        tip: Tip { hash, state },
+    }));
     Ok(())
 }
 

@@ -15,6 +15,7 @@ use crate::mempool::Tip;
 /// A block whose entries have been applied.
 #[derive(Debug, Clone)]
 pub(super) struct Candidate {
+    pub(super) parent: BlockHash,
     pub(super) entries: Arc<[Arc<VerifiedEntry>]>,
     pub(super) applied: Arc<[EntryEffect]>,
     pub(super) tip: Tip,
@@ -46,6 +47,16 @@ impl Tree {
 
     pub(super) fn candidate(&self, hash: &BlockHash) -> Option<Arc<Candidate>> {
         self.candidates.get(hash).cloned()
+    }
+
+    /// Returns the size of the entries in a block and in its ancestors, as far as they are not final.
+    pub(super) fn pending_bytes(&self, mut hash: BlockHash) -> usize {
+        let mut bytes = 0;
+        while let Some(candidate) = self.candidates.get(&hash) {
+            bytes += candidate.entries.iter().map(|entry| entry.bytes().as_slice().len()).sum::<usize>();
+            hash = candidate.parent;
+        }
+        bytes
     }
 
     /// Whether an entry is in a block above the finalized one.
