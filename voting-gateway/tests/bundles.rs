@@ -100,6 +100,9 @@ async fn a_large_bundle_is_streamed_and_breaks_off_if_the_disk_fails() {
             assert_eq!(report.summary.map(|summary| summary.counts.certified), Some(BLOCKS * VOTERS), "{:?}", report.failure);
         }
     }
+    // The disk still fails, but a short page of events does not read that far.
+    let events = gateway.http.get(format!("http://{}/elections/{}/events?limit=1", gated.address, election.id));
+    assert_eq!(events.send().await.unwrap().status(), 200);
     gated.stop().await;
     gateway.stop().await;
 }

@@ -17,7 +17,8 @@ use super::service::Ledgers;
 
 /// Maximum number of blocks per scan, so that no request reads the whole ledger.
 pub const MAX_BLOCKS: u64 = 2_000;
-const PAGE_LEN: usize = 64;
+/// Blocks read at a time. A block of sealed ballots can have 2 MiB, and anybody can ask for a few events.
+const PAGE_LEN: usize = 8;
 
 /// The result of a ledger scan.
 pub struct Scan<T> {
