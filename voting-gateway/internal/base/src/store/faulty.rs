@@ -28,6 +28,7 @@ pub struct FaultyStore {
     /// The fault, the beginning of the tags that it strikes, and the number of calls that pass first.
     plan: Mutex<Option<(Fault, &'static str, usize)>>,
     writes: AtomicUsize,
+    listed: AtomicUsize,
     has_struck: AtomicBool,
     /// Notified when a call is held back or cut off.
     pub reached: Notify,
@@ -40,6 +41,7 @@ impl FaultyStore {
             inner,
             plan: Mutex::default(),
             writes: AtomicUsize::new(0),
+            listed: AtomicUsize::new(0),
             has_struck: AtomicBool::new(false),
             reached: Notify::new(),
             released: Notify::new(),
@@ -61,6 +63,11 @@ impl FaultyStore {
     /// The number of writes that were attempted.
     pub fn writes(&self) -> usize {
         self.writes.load(Ordering::SeqCst)
+    }
+
+    /// The number of records that listings have returned.
+    pub fn listed(&self) -> usize {
+        self.listed.load(Ordering::SeqCst)
     }
 
     fn check_readable(&self, tag: &str) -> Result<(), StoreError> {
@@ -130,6 +137,8 @@ impl Store for FaultyStore {
         if self.strike(tag, true).is_some() {
             self.released.notified().await;
         }
-        self.inner.list(tag, class, prefix, after, limit).await
+        let records = self.inner.list(tag, class, prefix, after, limit).await?;
+        self.listed.fetch_add(records.len(), Ordering::SeqCst);
+        Ok(records)
     }
 }

@@ -1,5 +1,7 @@
 //! Adds one member to the list, or replaces their entry.
 
+use std::sync::Arc;
+
 use voting_api::codes::Code;
 use voting_api::{MemberDetails, MemberGroup, NO_MEMBER_VERSION};
 use voting_core::Timestamp;
@@ -87,13 +89,16 @@ impl MemberList {
         let replaced = before.map(|before| before.label.as_str());
         let mut members: Vec<_> = self.members.iter().filter(|other| Some(other.label.as_str()) != replaced).cloned().collect();
         for other in &mut members {
-            other.groups.extend(&blanks);
-            other.formerly.retain(|former| *former != member.label);
+            if !blanks.is_empty() || other.formerly.contains(&member.label) {
+                let other = Arc::make_mut(other);
+                other.groups.extend(&blanks);
+                other.formerly.retain(|former| *former != member.label);
+            }
         }
         let key = sort_key(&member.details.name, &member.label);
-        members.insert(members.partition_point(|other| sort_key(&other.details.name, &other.label) <= key), member);
-        let groups = groups.recounted(members.iter_mut().flat_map(|member| &mut member.groups));
-        Ok(Some(Self { members, groups }))
+        let place = members.partition_point(|other| sort_key(&other.details.name, &other.label) <= key);
+        members.insert(place, Arc::new(member));
+        Ok(Some(Self::recounted(members, groups)))
     }
 
     /// Checks that a member, or their absence, is what the caller has seen.
@@ -136,6 +141,36 @@ mod tests {
         let column = list.groups.model().remove(0);
         let sizes: Vec<_> = column.groups.iter().map(|group| (group.value.as_str(), group.members)).collect();
         assert_eq!((column.name.as_str(), sizes), ("Section", vec![("Rowing", 2), ("", 1)]));
+    }
+
+    #[test]
+    fn a_change_copies_no_other_member() {
+        for size in [10, 100] {
+            let mut list = club();
+            for number in 10..10 + size {
+                let details = MemberDetails::named("Cy").in_group("Section", format!("Team {}", number % 3));
+                list = put(&list, &number.to_string(), details).unwrap().unwrap();
+            }
+            let copied = |new: &MemberList| {
+                let is_shared = |member: &Arc<Member>| list.members.iter().any(|old| Arc::ptr_eq(old, member));
+                new.members.iter().filter(|member| !is_shared(member)).count()
+            };
+            let edited = put(&list, "10", MemberDetails::named("Abe").in_group("Section", "Chess")).unwrap().unwrap();
+            assert_eq!(copied(&edited), 1);
+            assert_eq!(copied(&list.without("10")), 0);
+        }
+    }
+
+    #[test]
+    fn the_others_keep_their_groups_when_one_loses_its_last_member() {
+        let list = put(&club(), "3", MemberDetails::named("Cy").in_group("Section", "Chess")).unwrap().unwrap();
+        let smaller = list.without("1");
+        for member in smaller.iter() {
+            assert_eq!(smaller.record(member).groups, list.record(list.get(&member.label).unwrap()).groups);
+        }
+        let column = smaller.groups.model().remove(0);
+        let sizes: Vec<_> = column.groups.iter().map(|group| (group.value.as_str(), group.members)).collect();
+        assert_eq!(sizes, [("Chess", 1), ("", 1)]);
     }
 
     #[test]

@@ -86,7 +86,7 @@ impl Groups {
     }
 
     /// Returns these groups with all of `wanted`, the ids of a member who is in those, and the ids that every other member gains
-    /// by having no value in a new column. The numbers of members are wrong until they are [recounted](Self::recounted).
+    /// by having no value in a new column. The numbers of members are wrong until they are [recounted](Self::recount).
     pub(super) fn extended(&self, wanted: &[MemberGroup]) -> Result<(Self, Vec<GroupId>, Vec<GroupId>), Problem> {
         let mut headings: Vec<_> = self.column_names().map(str::to_owned).collect();
         for MemberGroup { column, value } in wanted {
@@ -109,20 +109,25 @@ impl Groups {
         Ok((builder.done(), own, (self.0.len()..headings.len()).map(|at| GroupId(at, 0)).collect()))
     }
 
-    /// Returns only the groups that `ids` name, each with that many members, and renumbers `ids` to match.
-    pub(super) fn recounted<'a>(&self, ids: impl Iterator<Item = &'a mut GroupId>) -> Self {
-        let mut columns: Vec<_> = self.column_names().map(|name| Column { name: name.to_owned(), values: Vec::new() }).collect();
-        let mut places = BTreeMap::new();
-        for id in ids {
-            let values = &mut columns[id.0].values;
-            let place = *places.entry(*id).or_insert_with(|| {
-                values.push((self.0[id.0].values[id.1].0.clone(), 0));
-                values.len() - 1
-            });
-            values[place].1 += 1;
-            id.1 = place;
+    /// Keeps only the groups that `ids` name, each with that many members. Returns the new ids of those that have moved up.
+    pub(super) fn recount(&mut self, ids: impl Iterator<Item = GroupId>) -> BTreeMap<GroupId, GroupId> {
+        for (_, members) in self.0.iter_mut().flat_map(|column| &mut column.values) {
+            *members = 0;
         }
-        Self(columns)
+        for id in ids {
+            self.0[id.0].values[id.1].1 += 1;
+        }
+        let mut moved = BTreeMap::new();
+        for (at, column) in self.0.iter_mut().enumerate() {
+            let kept = (0..column.values.len()).filter(|place| column.values[*place].1 > 0);
+            for (new, old) in kept.enumerate() {
+                if new != old {
+                    moved.insert(GroupId(at, old), GroupId(at, new));
+                }
+            }
+            column.values.retain(|(_, members)| *members > 0);
+        }
+        moved
     }
 
     /// Whether both have the same columns and values, spelled alike, in whatever order.

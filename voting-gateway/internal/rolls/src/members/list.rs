@@ -1,6 +1,7 @@
 //! One version of the member list, in memory.
 
 use std::collections::{BTreeSet, HashMap, HashSet};
+use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 use voting_api::{MemberGroup, MemberItem};
@@ -18,7 +19,8 @@ const MAX_FORMER_LABELS: usize = 5;
 /// All members, sorted by name, and their groups.
 #[derive(Debug, Default)]
 pub(super) struct MemberList {
-    pub(super) members: Vec<Member>,
+    /// The list after an edit shares all other members with the one before.
+    pub(super) members: Vec<Arc<Member>>,
     pub(super) groups: Groups,
 }
 
@@ -100,8 +102,25 @@ impl MemberList {
         }
         listed.sort_by_cached_key(|(voter, _)| sort_key(voter.name.as_deref().unwrap_or_default(), &voter.label));
         // Copying after sorting puts neighbours in the list side by side in memory, which every later pass gains from.
-        let members = listed.iter().map(|(voter, groups)| Member::of(voter, groups)).collect();
+        let members = listed.iter().map(|(voter, groups)| Arc::new(Member::of(voter, groups))).collect();
         Ok(Self { members, groups: builder.done() })
+    }
+
+    /// Makes a list of sorted members, with those of the `groups` that any of them is in.
+    pub(super) fn recounted(mut members: Vec<Arc<Member>>, mut groups: Groups) -> Self {
+        let moved = groups.recount(members.iter().flat_map(|member| member.groups.iter().copied()));
+        if !moved.is_empty() {
+            for member in &mut members {
+                for id in &mut Arc::make_mut(member).groups {
+                    *id = moved.get(id).copied().unwrap_or(*id);
+                }
+            }
+        }
+        Self { members, groups }
+    }
+
+    pub(super) fn iter(&self) -> impl Iterator<Item = &Member> {
+        self.members.iter().map(Arc::as_ref)
     }
 
     /// Lets the members keep the labels that they had in `old`. A row with a former label is that member, unless the file has their
@@ -120,6 +139,7 @@ impl MemberList {
         for before in renamed {
             let place = std::iter::once(&before.label).chain(&before.formerly).find_map(|label| places.get(label));
             if let Some(member) = place.or(numbered.get(before.label.as_str())).and_then(|place| self.members.get_mut(*place)) {
+                let member = Arc::make_mut(member);
                 member.succeed(before);
                 member.formerly.retain(|former| !places.contains_key(former));
             }
@@ -129,7 +149,7 @@ impl MemberList {
     /// For each address that is a label in `old`, returns the place of the member who has it beside a number that `old` lacks. If
     /// several do, as in a family, the name decides.
     fn newly_numbered<'a>(&self, old: &'a Self) -> HashMap<&'a str, usize> {
-        let by_address = old.members.iter().filter(|member| member.label.contains('@'));
+        let by_address = old.iter().filter(|member| member.label.contains('@'));
         let mut heirs: HashMap<&str, (&Member, Vec<usize>)> =
             by_address.map(|member| (member.label.as_str(), (member, Vec::new()))).collect();
         if heirs.is_empty() {
@@ -157,7 +177,7 @@ impl MemberList {
     /// Returns the members in these groups.
     pub(super) fn selected(&self, groups: &[MemberGroup]) -> Result<impl Iterator<Item = &Member>, Problem> {
         let selection = self.groups.select(groups)?;
-        Ok(self.members.iter().filter(move |member| selection.has(&member.groups)))
+        Ok(self.iter().filter(move |member| selection.has(&member.groups)))
     }
 
     /// Returns the members in these groups as voters.

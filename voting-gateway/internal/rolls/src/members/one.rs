@@ -27,12 +27,12 @@ pub struct Known {
 impl MemberList {
     /// Returns the member who has this label.
     pub(super) fn get(&self, label: &str) -> Option<&Member> {
-        self.members.iter().find(|member| member.label == label)
+        self.iter().find(|member| member.label == label)
     }
 
     /// Returns the member who had this label before.
     pub(super) fn formerly(&self, label: &str) -> Option<&Member> {
-        self.members.iter().find(|member| member.formerly.iter().any(|former| former == label))
+        self.iter().find(|member| member.formerly.iter().any(|former| former == label))
     }
 
     /// Returns the member who has or had this label, or else the only one who has it as their address.
@@ -82,13 +82,12 @@ impl MemberList {
 
     /// Returns this list without a member, and without the groups that only they were in.
     pub(super) fn without(&self, label: &str) -> Self {
-        let mut members: Vec<_> = self.members.iter().filter(|member| member.label != label).cloned().collect();
-        let groups = self.groups.recounted(members.iter_mut().flat_map(|member| &mut member.groups));
-        Self { members, groups }
+        let members = self.members.iter().filter(|member| member.label != label).cloned().collect();
+        Self::recounted(members, self.groups.clone())
     }
 
     pub(super) fn at_address<'a>(&'a self, address: &str) -> impl Iterator<Item = &'a Member> {
-        self.members.iter().filter(move |member| member.details.email.as_ref().unwrap_or(&member.label) == address)
+        self.iter().filter(move |member| member.details.email.as_ref().unwrap_or(&member.label) == address)
     }
 }
 

@@ -166,7 +166,7 @@ impl Members {
         }
         let _one_at_a_time = self.lock.lock().await;
         let writer = Writer::begin(self.store.as_ref()).await.map_err(write_problem)?;
-        if writer.current.as_deref().unwrap_or(NO_VERSION) != changes.replaces {
+        if writer.version().unwrap_or(NO_VERSION) != changes.replaces {
             return Err(changed_meanwhile());
         }
         writer.replace(&new, self.clock.now()).await.map_err(write_problem)?;
@@ -283,13 +283,13 @@ impl Members {
     /// Replaces this version of the list, and returns the new version. Returns `None` if it is not the current one any more.
     async fn write(&self, replaced: &str, list: &MemberList) -> Result<Option<String>, StoreError> {
         let writer = Writer::begin(self.store.as_ref()).await?;
-        if writer.current.as_deref().unwrap_or(NO_VERSION) != replaced {
+        if writer.version().unwrap_or(NO_VERSION) != replaced {
             return Ok(None);
         }
         if list.members.is_empty() {
             return writer.delete().await.map(|()| Some(NO_VERSION.to_owned()));
         }
-        let imported_at = storage::summary(self.store.as_ref()).await?.map_or(self.clock.now(), |summary| summary.imported_at);
+        let imported_at = writer.imported_at().unwrap_or_else(|| self.clock.now());
         writer.replace(list, imported_at).await.map(Some)
     }
 

@@ -12,6 +12,8 @@
 //! A writer begins by raising the fence, and each of its batches requires that nobody has raised it since. So only the latest
 //! writer can write: it may delete what an interrupted one left behind, and an overtaken one fails without doing harm.
 
+use std::sync::Arc;
+
 use data_encoding::HEXLOWER;
 use serde::{Deserialize, Serialize};
 use voting_core::Timestamp;
@@ -32,8 +34,8 @@ const WRITER_PATH: &str = RecordKind::MemberWriter.prefix();
 
 /// A part ends with the first member beyond this size. It keeps Redis busy for about a millisecond.
 const PART_BYTES: usize = 256 * 1024;
-/// Parts that are deleted at a time. Listing them reads them.
-const SWEEP_LEN: usize = 8;
+/// The most parts of a replaced version that are deleted by their keys, in one batch. The sweep finds any others.
+const MAX_KNOWN_PARTS: usize = 512;
 
 /// The current version of the list, without its members.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -70,7 +72,7 @@ pub(super) async fn read(store: &dyn Store, summary: &Summary) -> Result<Option<
     let mut members = Vec::new();
     for part in 0..summary.parts {
         let Some(found) = store.get(&part_key(&summary.version, part)?).await? else { return Ok(None) };
-        members.extend(from_json::<Vec<Member>>(&found.value)?);
+        members.extend(from_json::<Vec<Member>>(&found.value)?.into_iter().map(Arc::new));
         jobs::pulse();
     }
     Ok(Some(MemberList { members, groups: summary.groups.clone() }))
@@ -81,7 +83,7 @@ pub(super) struct Writer<'a> {
     store: &'a dyn Store,
     fence: u64,
     /// The current version. Nobody else can change it.
-    pub(super) current: Option<String>,
+    current: Option<Summary>,
 }
 
 impl<'a> Writer<'a> {
@@ -89,15 +91,23 @@ impl<'a> Writer<'a> {
         let fence = store.get(&key(WRITER_PATH)?).await?.map_or(0, |found| found.version);
         let mut writer = Self { store, fence, current: None };
         writer.write(Vec::new()).await?;
-        writer.current = version(store).await?;
+        writer.current = summary(store).await?;
         Ok(writer)
+    }
+
+    pub(super) fn version(&self) -> Option<&str> {
+        self.current.as_ref().map(|summary| summary.version.as_str())
+    }
+
+    pub(super) fn imported_at(&self) -> Option<Timestamp> {
+        self.current.as_ref().map(|summary| summary.imported_at)
     }
 
     /// Makes `list` the current version, and returns that.
     pub(super) async fn replace(mut self, list: &MemberList, imported_at: Timestamp) -> Result<String, StoreError> {
         let version = HEXLOWER.encode(&random_bytes::<8>().map_err(|error| StoreError::Unavailable(error.to_string()))?);
         let (total, mut parts, mut part) = (list.members.len() as u64, 0, Vec::new());
-        for (done, member) in (1..).zip(&list.members) {
+        for (done, member) in (1..).zip(list.iter()) {
             part.push(if part.is_empty() { b'[' } else { b',' });
             part.extend(to_json(member)?);
             if part.len() >= PART_BYTES || done == total {
@@ -107,36 +117,49 @@ impl<'a> Writer<'a> {
                 jobs::report(done, total);
             }
         }
-        let summary = Summary { version, imported_at, members: total, parts, groups: list.groups.clone() };
+        let summary = Summary { version: version.clone(), imported_at, members: total, parts, groups: list.groups.clone() };
         self.write(vec![put(key(SUMMARY_PATH)?, to_json(&summary)?)]).await?;
-        self.current = Some(summary.version.clone());
+        let replaced = self.current.replace(summary);
         // The import has succeeded whatever happens now, and the next writer sweeps again.
-        if let Err(error) = ignore_overtaken(self.sweep().await) {
+        if let Err(error) = ignore_overtaken(self.discard(replaced).await) {
             tracing::warn!(%error, "the previous member list stays in the store until the next import");
         }
-        Ok(summary.version)
+        Ok(version)
     }
 
     /// Deletes the list.
     pub(super) async fn delete(mut self) -> Result<(), StoreError> {
         self.write(vec![Op::Delete { key: key(SUMMARY_PATH)?, condition: Condition::Any }]).await?;
-        self.current = None;
+        let deleted = self.current.take();
+        self.discard(deleted).await
+    }
+
+    /// Deletes the parts of a version that is no longer the current one, without reading them. Then it sweeps.
+    async fn discard(&mut self, former: Option<Summary>) -> Result<(), StoreError> {
+        if let Some(former) = former {
+            let mut deletions = Vec::new();
+            for part in 0..former.parts.min(MAX_KNOWN_PARTS) {
+                deletions.push(Op::Delete { key: part_key(&former.version, part)?, condition: Condition::Any });
+            }
+            self.write(deletions).await?;
+        }
         self.sweep().await
     }
 
+    /// Deletes what an interrupted writer has left behind. Listing a part reads it, and there is rarely any, so it lists one at a time.
     async fn sweep(&mut self) -> Result<(), StoreError> {
         let mut after = None::<String>;
         loop {
-            let listed = self.store.list(TAG, KeyClass::Account, PART_PREFIX, after.as_deref(), SWEEP_LEN).await?;
-            let Some((last, _)) = listed.last() else { return Ok(()) };
-            let current_of =
-                |key: &StoreKey| self.current.as_deref().filter(|current| version_of_part(key.path()) == Some(*current));
-            // `~` sorts after every digit, which skips the rest of the current version.
-            after = Some(current_of(last).map_or_else(|| last.path().to_owned(), |current| format!("{PART_PREFIX}{current}:~")));
-            let stale = listed.into_iter().map(|(key, _)| key).filter(|key| current_of(key).is_none());
-            let deletions: Vec<_> = stale.map(|key| Op::Delete { key, condition: Condition::Any }).collect();
-            if !deletions.is_empty() {
-                self.write(deletions).await?;
+            let mut listed = self.store.list(TAG, KeyClass::Account, PART_PREFIX, after.as_deref(), 1).await?;
+            let Some((key, _)) = listed.pop() else { return Ok(()) };
+            if let Some(current) = self.version()
+                && version_of_part(key.path()) == Some(current)
+            {
+                // `~` sorts after every digit, which skips the rest of the current version.
+                after = Some(format!("{PART_PREFIX}{current}:~"));
+            } else {
+                after = Some(key.path().to_owned());
+                self.write(vec![Op::Delete { key, condition: Condition::Any }]).await?;
             }
             jobs::pulse();
         }
@@ -166,4 +189,39 @@ fn key(path: &str) -> Result<StoreKey, StoreError> {
 
 fn part_key(version: &str, part: usize) -> Result<StoreKey, StoreError> {
     key(&format!("{PART_PREFIX}{version}:{part:05}"))
+}
+
+#[cfg(test)]
+mod tests {
+    use voting_cluster::store::MemoryStore;
+    use voting_core::seams::ManualClock;
+    use voting_gateway_base::store::faulty::FaultyStore;
+
+    use super::*;
+
+    /// Returns a list in which each member fills a part.
+    fn list_of(parts: usize) -> MemberList {
+        let member = |number: usize| {
+            let stored = serde_json::json!({"label": number.to_string(), "details": {"name": "x".repeat(PART_BYTES)}});
+            Arc::new(serde_json::from_value::<Member>(stored).unwrap())
+        };
+        MemberList { members: (0..parts).map(member).collect(), groups: Groups::default() }
+    }
+
+    #[tokio::test]
+    async fn a_replaced_list_is_deleted_without_being_read() {
+        for parts in [2, 20] {
+            let store = FaultyStore::new(Arc::new(MemoryStore::new(Arc::new(ManualClock::default()))));
+            let list = list_of(parts);
+            let replace = async || Writer::begin(store.as_ref()).await?.replace(&list, Timestamp::default()).await;
+            replace().await.unwrap();
+            let before = store.listed();
+            let version = replace().await.unwrap();
+            assert_eq!(store.listed() - before, 1, "the sweep only meets the first of {parts} new parts");
+
+            let left = store.list(TAG, KeyClass::Account, PART_PREFIX, None, 100).await.unwrap();
+            let versions: Vec<_> = left.iter().map(|(key, _)| version_of_part(key.path())).collect();
+            assert_eq!(versions, vec![Some(version.as_str()); parts]);
+        }
+    }
 }
