@@ -19,6 +19,7 @@ use voting_core::entry::Wording;
 use voting_core::ids::Pseudonym;
 use voting_core::state::ElectionState;
 use voting_gateway_base::problem::Problem;
+use voting_gateway_ledger::ledger::members::grantors;
 use voting_gateway_rolls::current_charter::standing;
 
 use super::disclosure::MIN_ANONYMOUS_BALLOTS;
@@ -72,8 +73,8 @@ pub(super) fn people_with_all_proxies(
     let may_answer = |member: &Pseudonym| attendance.member(member).is_some_and(|attendee| is_in(attendee.entitlement));
     let mut represented = BTreeSet::new();
     let mut holders = BTreeSet::new();
-    for (member, attendee) in attendance.members() {
-        if let Some(proxy) = attendee.proxy
+    for member in grantors(attendance) {
+        if let Some(proxy) = attendance.member(&member).and_then(|attendee| attendee.proxy)
             && may_answer(&member)
             && !has_voted_in_person(election, &member)
         {

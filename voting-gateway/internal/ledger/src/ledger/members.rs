@@ -1,9 +1,11 @@
 //! Finds voters, keys and ballots where a meeting keeps them for its votes, or where a proxy stands between key and voter.
 
+use std::collections::BTreeSet;
+
 use voting_core::crypto::PublicKey;
 use voting_core::entry::Proceeding;
 use voting_core::ids::{ElectionId, Pseudonym};
-use voting_core::state::{CountedBallot, ElectionState};
+use voting_core::state::{Attendance, CountedBallot, ElectionState};
 
 use super::caches::vacant_key;
 
@@ -15,6 +17,11 @@ pub fn roll_id(election: &ElectionState) -> ElectionId {
 /// Returns a voter's counted ballot, unless the holder of their proxy has cast it.
 pub fn own_ballot(election: &ElectionState, voter: &Pseudonym) -> Option<CountedBallot> {
     election.voter(voter)?.counted.filter(|ballot| election.proxy_number(ballot.sequence) == 0)
+}
+
+/// Returns the members who have ever granted a proxy. It follows the proxies' numbers, so a full hall costs nothing.
+pub fn grantors(attendance: &Attendance) -> BTreeSet<Pseudonym> {
+    (1..=u32::MAX).map_while(|number| attendance.grantor(number)).collect()
 }
 
 /// Returns a voter's or a representative's current key, unless it is a vacant one. `meeting` comes from [`meeting_of`](super::Ledgers::meeting_of).
@@ -31,4 +38,27 @@ pub fn signer_of(meeting: &ElectionState, key: &PublicKey) -> Option<Pseudonym> 
             _ => None,
         })
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use voting_core::election::Phase;
+    use voting_core::entry::AttendanceChange;
+    use voting_core::testing::meetings::{announce, charter, grant};
+    use voting_core::testing::{TestChain, pseudonym};
+
+    use super::*;
+
+    #[test]
+    fn those_who_only_attend_are_no_grantors() {
+        let mut meeting = announce(TestChain::new(1), charter(1)).unwrap();
+        meeting.advance(Phase::Open).unwrap();
+        meeting.attend([0, 1], grant(2)).unwrap();
+        meeting.attend([0], grant(3)).unwrap();
+        meeting.attend([1], AttendanceChange::Revoke).unwrap();
+        for arrivals in [2..3, 3..6] {
+            meeting.attend(arrivals, AttendanceChange::Arrive).unwrap();
+            assert_eq!(grantors(meeting.election().attendance()), BTreeSet::from([pseudonym(0), pseudonym(1)]));
+        }
+    }
 }

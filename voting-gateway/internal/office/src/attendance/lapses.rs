@@ -13,6 +13,7 @@ use voting_core::ids::Pseudonym;
 use voting_core::state::{Attendee, ElectionState};
 use voting_gateway_base::problem::Problem;
 use voting_gateway_elections::elections::few_people::{has_voted_in_person, questions_left_to_few};
+use voting_gateway_ledger::ledger::members::grantors;
 use voting_gateway_rolls::roll::{Company, Participant};
 
 use super::history::{has_left, held_by};
@@ -40,7 +41,7 @@ impl Door {
         if !takes_proxies(election) {
             return Ok(Vec::new());
         }
-        let members = election.attendance().members().map(|(member, _)| member).collect();
+        let members = grantors(election.attendance()).into_iter().collect();
         let company = self.company(election).await?;
         let mut warnings = self.warnings_about(election, &company, members).await?;
         warnings.extend(self.not_carried_over(election, None).await?);
