@@ -37,3 +37,27 @@ fn votes_over_http_are_measured_alone() {
     let names: Vec<_> = figures.as_array().unwrap().iter().map(|part| part["name"].as_str().unwrap()).collect();
     assert_eq!(names, ["over HTTP, full load"]);
 }
+
+#[test]
+#[cfg(target_os = "linux")]
+fn a_whole_election_outlasts_the_loss_of_a_redis_primary_and_an_authority() {
+    let ended = Person::at(&nobody()).line("bench --election 30 --output json").exits(0);
+    for fault in ["killed a Redis primary", "killed an authority"] {
+        assert!(ended.stderr.contains(fault), "{ended:?}");
+    }
+    let report = ended.json();
+    let steps = report["elections"][0]["steps"].as_array().unwrap();
+    let names: Vec<_> = steps.iter().map(|step| step["step"].as_str().unwrap()).collect();
+    assert_eq!(names.join(" "), "import roll opening invitations voting count minutes export verification backup erasure");
+
+    let step = |name: &str| steps.iter().find(|step| step["step"] == name).unwrap();
+    for (name, role) in [("voting", "redis"), ("voting", "authority"), ("voting", "gateway"), ("verification", "verifier")] {
+        let figures = step(name)["roles"].as_array().unwrap().iter().find(|figures| figures["role"] == role).unwrap();
+        for figure in ["processor_seconds", "peak_memory_mb", "disk_mb"] {
+            assert!(figures[figure].as_f64().unwrap() > 0.0, "{figures}");
+        }
+    }
+    for figure in ["requests", "live_updates"] {
+        assert!(step("voting")["page"][figure].as_u64().unwrap() > 0, "{}", step("voting"));
+    }
+}

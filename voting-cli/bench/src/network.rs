@@ -31,6 +31,8 @@ pub(crate) struct Network {
     pub(crate) settings: GatewaySettings,
     /// The settings file of the first gateway's process.
     pub(crate) gateway_config: PathBuf,
+    /// The authorities' settings files, in the order of their processes.
+    pub(crate) authority_configs: Vec<PathBuf>,
     servers: RedisServers,
 }
 
@@ -65,13 +67,16 @@ impl Network {
         let written = plan.write(&dir, &SystemClock::new()).map_err(failed)?;
         bench.step("starting authorities and gateways …");
         let others = chains.map(|chains| spread_chains(&dir, chains, port_step)).unwrap_or_default();
+        let authority_configs: Vec<_> = written.nodes.iter().cloned().chain(others).collect();
+        let public_url = format!("public_url=http://127.0.0.1:{ports}");
+        let set = [set, &[public_url.as_str()]].concat();
         let mut cores = chains.map(|_| Cores::allowed()).transpose()?;
         let mut start = |command, config: &PathBuf, set| match &mut cores {
             Some(cores) => cores.start(program, command, config, set),
             None => start_part(program, command, config, set),
         };
-        let authorities = written.nodes.iter().chain(&others).map(|path| start("node", path, &[])).collect();
-        let processes = written.gateways.iter().take(gateways).map(|path| start("gateway", path, set)).collect();
+        let authorities = authority_configs.iter().map(|path| start("node", path, &[])).collect();
+        let processes = written.gateways.iter().take(gateways).map(|path| start("gateway", path, set.as_slice())).collect();
         let own = written.gateways.last().ok_or_else(|| failed("no gateway was planned"))?;
         let settings = GatewaySettings::load(own, &Overrides::default()).map_err(failed)?;
         let chains = ChainSettings::load(own, &Overrides::default()).map_err(failed)?;
@@ -96,11 +101,12 @@ impl Network {
             folder: dir,
             settings,
             gateway_config: written.gateways[0].clone(),
+            authority_configs,
             servers,
         })
     }
 
-    /// Stops following the network, and returns its processes.
+    /// Stops following the network, and returns its processes, the gateways first.
     pub(crate) async fn leave(mut self) -> Result<(Vec<Process>, RedisServers)> {
         self.parts.shutdown().await.map_err(failed)?;
         self.processes.append(&mut self.authorities);

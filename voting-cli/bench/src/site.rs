@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 
 use serde::{Deserialize, Serialize};
 use voting_client::Client;
-use voting_client::api::Session;
+use voting_client::api::IdentityProof;
 use voting_cluster::deploy::NewServer;
 use voting_cluster::local::{Process, RedisServers, free_ports, start_part};
 
@@ -16,6 +16,8 @@ use crate::deployed::GATEWAYS;
 use crate::error::{Result, failed};
 use crate::network::Network;
 use crate::testbed::TIMEOUT;
+
+const PASSWORD: &str = "correct horse battery staple";
 
 /// How the server is run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
@@ -62,7 +64,7 @@ impl Site {
     }
 }
 
-async fn wait_until_ready(gateway: &str) -> Result<()> {
+pub(crate) async fn wait_until_ready(gateway: &str) -> Result<()> {
     let (client, started) = (Client::new(gateway).map_err(failed)?, Instant::now());
     while let Err(error) = client.request(http::Method::GET, "/readyz").send_once().await {
         if started.elapsed() > TIMEOUT {
@@ -73,7 +75,8 @@ async fn wait_until_ready(gateway: &str) -> Result<()> {
     Ok(())
 }
 
-async fn add_administrator(program: &Path, config: &Path, gateway: &str) -> Result<Client> {
+/// Returns a client that stays signed in, and gives the password again when it is asked to.
+pub(crate) async fn add_administrator(program: &Path, config: &Path, gateway: &str) -> Result<Client> {
     #[derive(Deserialize)]
     struct Invited {
         link: String,
@@ -85,9 +88,9 @@ async fn add_administrator(program: &Path, config: &Path, gateway: &str) -> Resu
     let Invited { link } = serde_json::from_slice(&ended.stdout).map_err(|_| refused())?;
     let (_, token) = link.split_once('#').ok_or_else(refused)?;
 
-    let (client, password) = (Client::new(gateway).map_err(failed)?, "correct horse battery staple");
-    let request = client.request(http::Method::POST, "/auth/password").auth(voting_client::Auth::None);
-    let session: Session =
-        request.json(&serde_json::json!({"token": token, "password": password})).fetch().await.map_err(failed)?;
-    Ok(client.with_token(session.access_token))
+    let client = Client::new(gateway).map_err(failed)?;
+    client.set_password(token, PASSWORD).await.map_err(failed)?;
+    Ok(client.on_confirmation(|client| async move {
+        client.confirm(IdentityProof { password: Some(PASSWORD.to_owned()), ..IdentityProof::default() }).await
+    }))
 }

@@ -1,5 +1,6 @@
 //! Measures what this process and the processes that it has started take from the machine.
 
+use std::io;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::Path;
 use std::time::Duration;
@@ -7,6 +8,9 @@ use std::time::Duration;
 use sysinfo::{Pid, ProcessRefreshKind, ProcessesToUpdate, System};
 
 use crate::error::{BenchError, Result, failed};
+
+/// The unit of `st_blocks`, whatever the file system's own is.
+pub(crate) const BLOCK_BYTES: u64 = 512;
 
 /// The use of the machine so far.
 #[derive(Debug, Clone, Copy, Default)]
@@ -37,7 +41,7 @@ impl Usage {
             } else if std::iter::successors(process.parent(), |pid| system.process(*pid)?.parent()).any(|pid| pid == own) {
                 usage.server_time += time;
                 usage.server_memory += process.memory();
-                if let Some(peak) = peak_memory(*pid) {
+                if let Some(peak) = peak_memory(pid.as_u32()) {
                     *usage.server_peak_memory.get_or_insert(0) += peak;
                 }
             }
@@ -46,17 +50,19 @@ impl Usage {
     }
 }
 
-fn peak_memory(pid: Pid) -> Option<u64> {
+pub(crate) fn peak_memory(pid: u32) -> Option<u64> {
     let status = std::fs::read_to_string(format!("/proc/{pid}/status")).ok()?;
     let kibibytes = status.lines().find_map(|line| line.strip_prefix("VmHWM:")?.strip_suffix("kB"))?;
     Some(kibibytes.trim().parse::<u64>().ok()? * 1024)
 }
 
 /// Counts blocks instead of lengths, because a database lengthens its file ahead of use.
-fn occupied(path: &Path) -> std::io::Result<u64> {
-    /// The unit of `st_blocks`, whatever the file system's own is.
-    const BLOCK_BYTES: u64 = 512;
-    let found = path.symlink_metadata()?;
+pub(crate) fn occupied(path: &Path) -> io::Result<u64> {
+    let found = match path.symlink_metadata() {
+        // The servers create and delete files meanwhile.
+        Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(0),
+        found => found?,
+    };
     if !found.is_dir() {
         return Ok(found.blocks() * BLOCK_BYTES);
     }

@@ -5,9 +5,10 @@ use voting_client::{Choice, Question};
 use voting_core::election::CountMethodId;
 
 const OPTIONS: [&str; 5] = ["Ada", "Bob", "Cleo", "Dan", "Eve"];
-/// Voters a second in a trickle, and at the steady rate.
+/// Voters a second in a trickle.
 const TRICKLE_RATE: u32 = 5;
-const STEADY_RATE: u32 = 50;
+/// Voters a second in the steady rows.
+pub const STEADY_RATE: u32 = 50;
 
 /// What a sealed ballot holds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]

@@ -1,16 +1,25 @@
 //! `voting bench`: measures how fast votes become final, and the machine's own limits.
 
+mod election;
+
 use std::num::NonZeroU32;
 
 use voting_bench::{
-    BATCH, Bench, BenchError, DeployedFigures, ETCD_PART, EmbeddedFigures, Form, Layout, LiveFigures, Measurement, NO_COPY_PART,
-    VoterFigures, VoterPart,
+    BATCH, Bench, BenchError, DeployedFigures, ETCD_PART, EmbeddedFigures, Form, Layout, LiveFigures, MIN_ELECTION_VOTERS,
+    Measurement, NO_COPY_PART, STEADY_RATE, VoterFigures, VoterPart,
 };
 use voting_core::epoch::LeaderPolicy;
+use voting_core::sealed::mix::MAX_MIXED_BALLOTS;
 
 use crate::context::Context;
 use crate::exit::{CliError, Result};
 use crate::output::{fields, table};
+
+/// The aims for a deployed network's time for a voter, in verifications of their summed ballot: in a burst, and at a steady rate.
+const BURST_AIM: u32 = 4;
+const STEADY_AIM: u32 = 7;
+/// The aim for a lone ballot's 99th percentile, as a multiple of its median.
+const LONE_BALLOT_AIM: u32 = 2;
 
 /// Measure votes per second, time to finality, and the machine's own limits
 #[derive(Debug, clap::Args)]
@@ -19,6 +28,7 @@ Examples:
   voting bench
   voting bench --voters 1000                  whole voters on `voting serve`, from the link to the verified receipt
   voting bench --voters 1000 --rows steady    only the voters who arrive at 50 a second
+  voting bench --election 10000,100000        whole elections on a network, step by step; needs redis-server
   voting bench --votes 50000 --in-flight 512 --output json
   voting bench --runs 3 --etcd                medians, beside three members of etcd; needs etcd
   voting bench --deployed                     processes on a Redis Cluster; needs redis-server
@@ -38,6 +48,12 @@ pub(crate) struct Args {
     #[arg(long, value_name = "ROWS", requires = "voters", value_delimiter = ',', value_parser = parse_row,
         conflicts_with_all = ["votes", "http", "chains", "etcd", "copy", "live"])]
     rows: Vec<VoterPart>,
+    /// Hold a whole secret election of each of these sizes on a deployed network, from the member list to the erasure, and kill a
+    /// Redis primary and an authority on the way. Shows the processor time, memory and disk of each step and role. Needs Linux
+    #[arg(long, value_name = "VOTERS", value_delimiter = ',',
+        conflicts_with_all = ["voters", "http", "votes", "in_flight", "deployed", "runs", "etcd", "copy", "live"],
+        value_parser = clap::value_parser!(u32).range(MIN_ELECTION_VOTERS as i64..=MAX_MIXED_BALLOTS as i64))]
+    election: Vec<u32>,
     /// Measure only the votes over HTTP at full load
     #[arg(long, conflicts_with_all = ["voters", "in_flight", "deployed", "chains", "copy", "live"])]
     http: bool,
@@ -97,7 +113,14 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         on_step: Box::new(move |step| out.note(step)),
     };
     let program = || std::env::current_exe().map_err(|error| CliError::failure(error, "report this"));
-    if let Some(voters) = args.voters {
+    if !args.election.is_empty() {
+        let mut elections = Vec::new();
+        for voters in args.election {
+            elections.push(Box::pin(bench.election(&program()?, voters as usize)).await?);
+        }
+        let report = election::Report::of(elections);
+        out.result(&report, || report.describe())
+    } else if let Some(voters) = args.voters {
         let layout = if args.deployed { Layout::Deployed } else { Layout::OneProcess };
         let rows = if args.rows.is_empty() { VoterPart::ALL } else { args.rows.as_slice() };
         let parts = bench.voter_parts(&program()?, layout, voters as usize, rows).await?;
@@ -167,11 +190,29 @@ fn describe_voters(parts: &[VoterFigures], layout: Layout) -> String {
     };
     let head = ["ballot", "voters", "a second", "server", "client", "p50 / p99", "disk", "memory", "voters/block"];
     format!(
-        "{}\nProcessor time and disk are per voter, with their ratios to verifying that ballot once, and to its size.\n{server}{}{}",
+        "{}\nProcessor time and disk are per voter, with their ratios to verifying that ballot once, and to its size.\n{server}{}{}{}",
         table(head, rows),
+        deployed_aims(parts),
         check_share(parts).unwrap_or_default(),
         memory_growth(parts).unwrap_or_default()
     )
+}
+
+/// Sets a deployed network's time for a summed ballot beside its aims.
+fn deployed_aims(parts: &[VoterFigures]) -> String {
+    let mut text = String::new();
+    for part in parts.iter().filter(|part| part.layout == Layout::Deployed && part.form == Form::Summed) {
+        let ratio = part.server_ms / part.verification_ms;
+        let voters = part.voting.votes;
+        match part.arrivals_per_second {
+            None => text += &format!("\nIn a burst of {voters}, a voter takes {ratio:.1} verifications; the aim is {BURST_AIM}."),
+            Some(STEADY_RATE) => {
+                text += &format!("\nAt {STEADY_RATE} a second, a voter takes {ratio:.1} verifications; the aim is {STEADY_AIM}.");
+            }
+            Some(_) => {}
+        }
+    }
+    text
 }
 
 /// Compares the check of the roll with the cheapest voter, where it weighs most.
@@ -278,6 +319,10 @@ fn parts_table(parts: &[Measurement], peer: &str) -> String {
         ]
     });
     let mut text = table(["part", "votes", "in flight", "votes/s", "finality p50", "p99", "votes/block"], rows);
+    for part in parts.iter().filter(|part| part.name.ends_with("light load")) {
+        let ratio = part.finality_ms_p99 / part.finality_ms_p50;
+        text += &format!("\n{}: a lone ballot's p99 is {ratio:.1} × its median; the aim is {LONE_BALLOT_AIM}", part.name);
+    }
     if let Some(peer) = parts.iter().find(|part| part.name == peer) {
         for part in parts.iter().filter(|part| part.name.ends_with("full load")) {
             text +=
@@ -301,5 +346,12 @@ mod tests {
             text.lines().filter(|line| line.contains("times")).collect::<Vec<_>>(),
             ["full load: 2.50 times the rate of peer"]
         );
+    }
+
+    #[test]
+    fn the_slowest_lone_ballots_are_compared_with_the_median() {
+        let latencies = (0..100).map(|ballot| Duration::from_millis(if ballot < 90 { 4 } else { 10 })).collect();
+        let text = parts_table(&[Measurement::of("light load", 1, Duration::from_secs(1), latencies, 100)], "peer");
+        assert!(text.ends_with("light load: a lone ballot's p99 is 2.5 × its median; the aim is 2"), "{text}");
     }
 }
