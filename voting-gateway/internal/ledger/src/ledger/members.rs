@@ -44,8 +44,8 @@ pub fn signer_of(meeting: &ElectionState, key: &PublicKey) -> Option<Pseudonym> 
 mod tests {
     use voting_core::election::Phase;
     use voting_core::entry::AttendanceChange;
+    use voting_core::testing::chain::{TestChain, pseudonym};
     use voting_core::testing::meetings::{announce, charter, grant};
-    use voting_core::testing::{TestChain, pseudonym};
 
     use super::*;
 
