@@ -114,10 +114,7 @@ impl Tab {
             figures.slowest_ms = took_ms;
             figures.slowest_route = Some(route);
         }
-        // After the erasure, that refusal is the right answer.
-        if let Err(error) = answer
-            && !error.has_code("erased")
-        {
+        if let Err(error) = answer {
             figures.failures.note(format!("{route}: {error}"));
         }
     }

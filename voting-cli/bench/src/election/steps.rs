@@ -8,6 +8,7 @@ use std::time::Instant;
 use voting_client::minutes::MinutesOptions;
 use voting_client::office::{Election, MemberImport, VoterList};
 use voting_client::{Phase, RollSource};
+use voting_core::Canonical as _;
 
 use super::deployment::{BACKUP, BUNDLE, Deployment};
 use super::figures::{ElectionFigures, Role, StepFigures};
