@@ -301,17 +301,23 @@ async fn only_those_who_ask_get_the_news_compressed_or_without_the_proof() {
 async fn the_lean_question_does_not_reach_a_link_that_was_replaced_during_the_wait() {
     let hall = Hall::of(MeetingDraft::new("Annual meeting").members_only()).await;
     let ada = hall.token("ada").await;
-    let bob = hall.token("bob").await;
-    let height = hall.sent("", &ada, BROWSER_CODINGS).await.json()["height"].as_u64().unwrap();
-    let query = format!("after={height}&{PAGE_QUERY}");
-    let chair = async {
-        hall.meeting.roll().replace_link("bob").await.unwrap();
-        hall.meeting.ask(motion().by_name()).await.unwrap();
-    };
-    let (to_ada, to_bob, ()) =
-        tokio::join!(hall.sent(&query, &ada, BROWSER_CODINGS), hall.sent(&query, &bob, BROWSER_CODINGS), chair);
-    assert_eq!(to_ada.json()["question"]["standing"]["name"], "Ada");
-    assert_eq!(to_bob.json().get("question"), None);
+    // A request that arrives after the replacement is turned away before it waits, which proves nothing.
+    eventually("Bob is admitted before his link is replaced", async || {
+        let bob = hall.token("bob").await;
+        let height = hall.sent("", &ada, BROWSER_CODINGS).await.json()["height"].as_u64().unwrap();
+        let query = format!("after={height}&{PAGE_QUERY}");
+        let chair = async {
+            hall.meeting.roll().replace_link("bob").await.unwrap();
+            hall.meeting.ask(motion().by_name()).await.unwrap()
+        };
+        let (to_ada, to_bob, vote) =
+            tokio::join!(hall.sent(&query, &ada, BROWSER_CODINGS), hall.sent(&query, &bob, BROWSER_CODINGS), chair);
+        assert_eq!(to_ada.json()["question"]["standing"]["name"], "Ada");
+        assert_eq!(to_bob.json().get("question"), None);
+        vote.cancel_full("It was a test.").await.unwrap();
+        to_bob.json()["current"] == vote.id().to_string()
+    })
+    .await;
     hall.gateway.stop().await;
 }
 
