@@ -85,7 +85,9 @@ pub(super) async fn build(shared: Arc<Shared>, view: View, parent: Parent, empty
             continue;
         }
         // The parent usually becomes final during the wait. An empty block would then only lead to the next one.
-        if tokio::time::timeout_at(empty_at, work).await.is_err() && !parent_is_final() {
+        let _ = tokio::time::timeout_at(empty_at, work).await;
+        // The time decides, not the wait: entries for which there is no room may end every wait early.
+        if tokio::time::Instant::now() >= empty_at && !parent_is_final() {
             let building = Arc::clone(&shared);
             return blocking(move || assemble(&building, view, parent, &tip, Contents::Any)).await;
         }

@@ -11,7 +11,8 @@ use voting_core::ids::View;
 use voting_core::testing::conformance::ledger::{CHAIN, blocks};
 use voting_core::testing::definition;
 
-use super::propose::{Contents, assemble};
+use super::Shared;
+use super::propose::{Contents, assemble, build};
 use crate::mempool::Admission;
 use crate::{Embedded, EmbeddedConfig, EntryStatus};
 
@@ -29,27 +30,56 @@ fn new_election(network: &Embedded, number: u16) -> Entry {
     Entry::act(OfficerAct { chain, election: draft.id, sequence: 1, act: Act::Define(draft), officer }, &identity.officer)
 }
 
-#[tokio::test]
-async fn blocks_that_become_final_together_fit_into_one_message() {
-    let network = Embedded::start(EmbeddedConfig::default()).await.unwrap();
-    let shared = network.nodes()[0].shared.upgrade().unwrap();
-    // No authority runs meanwhile: the test has one thread.
+/// Builds four blocks, none of them final, from more entries than a message holds. On one thread, no authority runs meanwhile.
+fn pending_blocks(network: &Embedded, shared: &Shared) -> Vec<FinalizedBlock> {
     let mut tip = shared.tree.lock().finalized().clone();
     for number in 0..1_200 {
-        let entry = VerifiedEntry::verify(new_election(&network, number).to_bytes(), shared.chain).unwrap();
+        let entry = VerifiedEntry::verify(new_election(network, number).to_bytes(), shared.chain).unwrap();
         assert_eq!(shared.mempool().admit(Arc::new(entry), &tip, shared.clock.monotonic()), Admission::Ready);
     }
     let mut run = Vec::new();
     for view in 1_001..=1_004 {
         let parent = Parent { view: View(view - 1), hash: tip.hash };
-        let block = assemble(&shared, View(view), parent, &tip, Contents::Any).unwrap();
+        let block = assemble(shared, View(view), parent, &tip, Contents::Any).unwrap();
         tip = shared.tree.lock().tip(&block.hash()).unwrap();
         run.push(FinalizedBlock { block: block.as_ref().clone(), certificate: None, tail: Vec::new() });
     }
+    run
+}
+
+#[tokio::test]
+async fn blocks_that_become_final_together_fit_into_one_message() {
+    let network = Embedded::start(EmbeddedConfig::default()).await.unwrap();
+    let shared = network.nodes()[0].shared.upgrade().unwrap();
+    let mut run = pending_blocks(&network, &shared);
     assert!(!run[1].block.entries.is_empty(), "a leader does not wait for every block to become final");
     run[3].certificate = blocks(CHAIN, 1).remove(0).certificate;
     trim_to_message(&mut run);
     assert_eq!(run.len(), 4);
+    drop(shared);
+    network.shutdown().await.unwrap();
+}
+
+#[tokio::test]
+async fn a_leader_without_room_proposes_an_empty_block_although_entries_keep_arriving() {
+    let network = Embedded::start(EmbeddedConfig::default()).await.unwrap();
+    let shared = network.nodes()[0].shared.upgrade().unwrap();
+    assert!(shared.synced.is_usable_within(PATIENCE).await);
+    network.network().isolate(&shared.name);
+    let last = pending_blocks(&network, &shared).pop().unwrap().block;
+    let parent = Parent { view: last.header.view, hash: last.hash() };
+    let intake = Arc::clone(&shared);
+    let arrivals = tokio::spawn(async move {
+        loop {
+            intake.work.notify_waiters();
+            tokio::task::yield_now().await;
+        }
+    });
+    let building = build(Arc::clone(&shared), View(parent.view.0 + 1), parent, false);
+    let block = tokio::time::timeout(PATIENCE, building).await.unwrap().unwrap();
+    assert!(block.entries.is_empty());
+    arrivals.abort();
+    assert!(arrivals.await.is_err());
     drop(shared);
     network.shutdown().await.unwrap();
 }
