@@ -172,6 +172,10 @@ impl Directories {
         Ok(Arc::clone(&*directory))
     }
 
+    pub(super) fn forget(&self, election: ElectionId) {
+        self.0.lock().remove(&election);
+    }
+
     /// Returns a roll's place in the cache, and notes its use.
     fn slot(&self, election: ElectionId) -> Slot {
         let now = Instant::now();

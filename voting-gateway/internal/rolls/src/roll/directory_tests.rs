@@ -60,6 +60,16 @@ async fn an_outdated_directory_is_not_kept() {
     assert_eq!(Arc::strong_count(&outdated), 1);
 }
 
+#[tokio::test]
+async fn a_forgotten_directory_leaves_memory_at_once() {
+    let store = roll_of(&["b"]).await;
+    let directories = Directories::default();
+    let directory = Arc::downgrade(&directories.get(&store, ELECTION).await.unwrap());
+    assert_eq!(directory.strong_count(), 1);
+    directories.forget(ELECTION);
+    assert_eq!(directory.strong_count(), 0);
+}
+
 #[tokio::test(start_paused = true)]
 async fn a_directory_is_kept_while_it_is_used_but_not_for_ever() {
     let store = roll_of(&["b"]).await;

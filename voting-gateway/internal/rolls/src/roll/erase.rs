@@ -44,6 +44,7 @@ impl Rolls {
         }
         erase(store, election, Erasure::WithRoll).await?;
         self.addresses.forget(election);
+        self.directories.forget(election);
         self.namesakes.forget(election);
         self.reaches.forget(election);
         self.weights.forget(election);
