@@ -24,7 +24,8 @@ const MAX_BLOCK_TIME: Duration = Duration::from_secs(1);
 
 /// Voters who trickle in share blocks if their pauses are below this part of the time after which a leader is skipped: 100 ms by default.
 const TRICKLE_TIMEOUT_PARTS: u32 = 10;
-/// Voters who arrive this close together do not wait for each other's receipts, because no block is that fast.
+/// Voters who arrive this close together begin a trickle, unless a block became final in between. On a fast disk, a block takes only
+/// a millisecond, so the second may have waited for the first one's receipt.
 const CLOSE_GAP: Duration = Duration::from_millis(2);
 /// A trickle is over after this many blocks with a single voter.
 const LONE_BLOCKS: u32 = 3;
@@ -50,6 +51,8 @@ pub(super) struct Pace {
     /// The average time from proposal to finality.
     block_time: Duration,
     last_arrival: Duration,
+    /// Whether no block has become final since then.
+    is_last_waiting: bool,
     /// The geometric mean of the gaps between voters. The one long gap in each round of waiting clients hardly moves it.
     gap: Duration,
     /// The number of blocks with a single voter that will end the trickle, or 0 if there is none.
@@ -62,12 +65,14 @@ impl Pace {
         let gap = now.saturating_sub(std::mem::replace(&mut self.last_arrival, now)).clamp(MIN_GAP, MAX_GAP);
         self.gap =
             if self.gap.is_zero() { gap } else { self.gap.mul_f64(gap.div_duration_f64(self.gap).powf(1.0 / GAP_SMOOTHING)) };
-        if gap < CLOSE_GAP {
+        if gap < CLOSE_GAP && self.is_last_waiting {
             self.lone_blocks_left = LONE_BLOCKS;
         }
+        self.is_last_waiting = true;
     }
 
     pub(super) fn note_final(&mut self, voters: u32, took: Duration) {
+        self.is_last_waiting = false;
         // A block of one voter ends a busy spell at once, so that the next lone voter does not wait.
         self.voters = if voters <= 1 { 0 } else { (self.voters * (SMOOTHING - 1) + voters).div_ceil(SMOOTHING) };
         self.lone_blocks_left = if voters <= 1 { self.lone_blocks_left.saturating_sub(1) } else { LONE_BLOCKS };
@@ -172,6 +177,16 @@ mod tests {
         assert_eq!(limits_after(&[1_000, 900_000]), Default::default(), "two voters a second");
         assert_eq!(limits_after(&[5_000]), Default::default(), "one client");
         assert!(limits_after(&[10_000, 100, 100]).1 < ms(3), "three clients that wait for their receipts");
+    }
+
+    #[test]
+    fn a_client_whose_receipts_come_at_once_begins_no_trickle() {
+        let mut pace = Pace { gap: ms(5), ..Pace::default() };
+        for at in [5, 10, 11, 16, 17, 18] {
+            pace.note_arrival(ms(at));
+            assert_eq!(pace.limits(ms(1_000)).0, Duration::ZERO, "at {at} ms");
+            pace.note_final(1, ms(1));
+        }
     }
 
     #[test]
