@@ -136,6 +136,27 @@ async fn a_queue_of_several_buckets_conforms_but_for_its_order() {
     queue::a_dropped_take_loses_nothing(&redis).await;
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_consumer_that_can_wait_polls_only_the_buckets_with_news() {
+    const SERVER: usize = 0;
+    const BUCKETS: u16 = 8;
+    const ENTRIES: u8 = 40;
+    let redis = OnTokio::new(Redis { servers: RedisServers::single(), buckets: BUCKETS, built: AtomicU32::new(0) });
+    let (_guard, queue) = QueueBuilder::build(&redis, 1_000).await;
+    assert_eq!(queue.take("a consumer", 10, Duration::ZERO).await, Ok(Vec::new()));
+    redis.backend.servers.ask::<()>(SERVER, cmd("CONFIG").arg("RESETSTAT"));
+
+    let began = std::time::Instant::now();
+    for number in 0..ENTRIES {
+        queue.submit(EntryBytes::new(vec![number])).await.unwrap();
+        assert_eq!(queue.take("a consumer", 80, PATIENCE).await.unwrap().len(), 1);
+    }
+    let polls = calls_of(&redis.backend.servers, SERVER, "xreadgroup");
+    // Each bucket is also polled twice a second, and once more when its subscription begins.
+    let regular = u64::from(BUCKETS) * 2 * (began.elapsed().as_secs() + 2);
+    assert!(polls <= u64::from(ENTRIES) + regular, "{polls} polls");
+}
+
 /// The reply to a poll is lost. The retry gets the same entries, so they need not wait to be reclaimed.
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn entries_whose_delivery_is_lost_on_the_way_are_delivered_by_the_same_call() {

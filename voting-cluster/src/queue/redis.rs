@@ -256,11 +256,12 @@ impl RedisQueue {
     /// Starts polls of up to `max` buckets: the `unseen` ones, which it removes from that list, and those that are due.
     ///
     /// Each poll is a task, counted in `in_flight`, so an unresponsive shard does not delay the others.
-    fn start_polls(&self, consumer: &str, max: usize, unseen: &mut VecDeque<usize>, in_flight: &Arc<AtomicUsize>) {
+    fn start_polls(&self, consumer: &str, max: usize, turn: usize, unseen: &mut VecDeque<usize>, in_flight: &Arc<AtomicUsize>) {
         let now = Instant::now();
         let buckets = &self.shared.buckets;
         let is_free = |number: &usize| !buckets[*number].is_polling.load(Ordering::Acquire);
-        let others = (0..buckets.len()).filter(|number| !unseen.contains(number) && buckets[*number].is_due(now));
+        let in_turn = (0..buckets.len()).cycle().skip(turn % buckets.len()).take(buckets.len());
+        let others = in_turn.filter(|number| !unseen.contains(number) && buckets[*number].is_due(now));
         let due: Vec<usize> = unseen.iter().copied().chain(others).filter(is_free).take(max).collect();
         let each = max / due.len().max(1);
         for number in due {
@@ -287,10 +288,10 @@ impl RedisQueue {
     }
 
     /// Returns this consumer's buckets, rotated on each call for fairness.
-    fn own(&self) -> VecDeque<usize> {
+    fn own(&self, turn: usize) -> VecDeque<usize> {
         let own = self.shared.buckets.iter().enumerate().filter(|(_, bucket)| bucket.is_mine);
         let mut own: VecDeque<usize> = own.map(|(number, _)| number).collect();
-        let begin = self.calls.fetch_add(1, Ordering::Relaxed) % own.len().max(1);
+        let begin = turn % own.len().max(1);
         own.rotate_left(begin);
         own
     }
@@ -396,9 +397,10 @@ impl BallotQueue for RedisQueue {
         if max == 0 {
             return Ok(Vec::new());
         }
-        // Poll each own bucket at least once, because a notification may still be in transit. Even a call with no wait time
-        // awaits these polls; the Redis timeout bounds them.
-        let mut unseen = self.own();
+        let turn = self.calls.fetch_add(1, Ordering::Relaxed);
+        // A notification may still be in transit when a short wait ends, so such a call polls each own bucket, and awaits these
+        // polls; the Redis timeout bounds them. A call that can wait longer needs no such polls, which nearly always find nothing.
+        let mut unseen = if wait < POLL_INTERVAL { self.own(turn) } else { VecDeque::new() };
         let in_flight = Arc::new(AtomicUsize::new(0));
         loop {
             let has_seen_all = unseen.is_empty() && in_flight.load(Ordering::Acquire) == 0;
@@ -409,7 +411,7 @@ impl BallotQueue for RedisQueue {
             if has_seen_all && now >= deadline {
                 return Ok(Vec::new());
             }
-            self.start_polls(consumer, max, &mut unseen, &in_flight);
+            self.start_polls(consumer, max, turn, &mut unseen, &in_flight);
             let until = if has_seen_all { deadline.min(now + POLL_INTERVAL) } else { now + POLL_INTERVAL };
             let _ = timeout_at(until, self.shared.changed.notified()).await; // poll again either way
         }
