@@ -31,6 +31,11 @@ impl<'a> Pager<'a> {
         Self { size, ..self }
     }
 
+    /// Leaves out the records up to and including this path.
+    pub fn starting_after(self, path: String) -> Self {
+        Self { after: Some(path), ..self }
+    }
+
     /// Returns the next page, or `None` after the last.
     pub async fn page(&mut self) -> Result<Option<Vec<(StoreKey, Versioned)>>, StoreError> {
         let page = self.store.list(&self.tag, KeyClass::Account, &self.prefix, self.after.as_deref(), self.size).await?;

@@ -38,6 +38,11 @@ const SECRET_DIGITS: usize = 16;
 /// Total length, including the check digit.
 const DIGITS: usize = LOCATOR_DIGITS + SECRET_DIGITS + 1;
 
+/// Every request with a link looks for its voter. On a roll of 100,000, about this many share the voter's locator.
+const FIRST_PAGE_LEN: usize = 4;
+/// On a roll of a million, about thirty do.
+const LATER_PAGE_LEN: usize = 32;
+
 /// The access code of a voter in an election.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct AccessCode([u8; DIGITS]);
@@ -113,9 +118,13 @@ impl AccessCode {
         let locator = self.0.iter().take(LOCATOR_DIGITS).fold(0, |locator, digit| (locator << 5) | u32::from(*digit));
         // Twelve bits are three hexadecimal digits of the hash that the store sorts voters by.
         let beginning = format!("{:03x}", locator >> 3);
-        let Some(mut alike) = page_by_hash_prefix(store, election, &beginning) else { return Ok(CodeOwner::Nobody) };
+        let Some(alike) = page_by_hash_prefix(store, election, &beginning) else { return Ok(CodeOwner::Nobody) };
+        let mut alike = alike.starting_after(format!("{PATH_PREFIX}{:04x}", locator << 1)).with_page_len(FIRST_PAGE_LEN);
         while let Some(page) = alike.page().await? {
-            for (_, found) in page.iter().filter(|(key, _)| key.path().strip_prefix(PATH_PREFIX).map(locator_of) == Some(locator)) {
+            for (key, found) in &page {
+                if key.path().strip_prefix(PATH_PREFIX).map(locator_of) != Some(locator) {
+                    return Ok(CodeOwner::Nobody);
+                }
                 let voter: Voter = from_json(&found.value)?;
                 if self == Self::of(secret, election, &voter) {
                     return Ok(CodeOwner::Voter(Box::new(voter)));
@@ -124,6 +133,7 @@ impl AccessCode {
                     return Ok(CodeOwner::Replaced);
                 }
             }
+            alike = alike.with_page_len(LATER_PAGE_LEN);
         }
         Ok(CodeOwner::Nobody)
     }
@@ -241,6 +251,7 @@ mod tests {
     use proptest::prelude::*;
     use voting_cluster::store::MemoryStore;
     use voting_core::seams::ManualClock;
+    use voting_gateway_base::store::faulty::FaultyStore;
 
     use super::*;
     use crate::roll;
@@ -315,6 +326,24 @@ mod tests {
         }
         let by_counter = AccessCode::of(&SECRET_OF_GATEWAYS, ELECTION, &Voter { link: entry.link, ..voter("17") });
         assert_eq!(by_counter.owner(&store, &SECRET_OF_GATEWAYS, ELECTION).await.unwrap(), CodeOwner::Nobody);
+    }
+
+    #[tokio::test]
+    async fn a_code_is_looked_up_among_the_voters_with_its_locator() {
+        // That many hashes begin alike on a roll of 200,000.
+        let begins_alike = |voter: &Voter| sha256_hex(&voter.label).starts_with("000");
+        let voters: Vec<_> = (0..).map(|number: u32| voter(&number.to_string())).filter(begins_alike).take(48).collect();
+        let store = FaultyStore::new(Arc::new(MemoryStore::new(Arc::new(ManualClock::default()))));
+        roll::add(store.as_ref(), ELECTION, &voters).await.unwrap();
+
+        let before = store.listed();
+        for voter in &voters {
+            let code = AccessCode::of(&SECRET_OF_GATEWAYS, ELECTION, voter);
+            let owner = code.owner(store.as_ref(), &SECRET_OF_GATEWAYS, ELECTION).await.unwrap();
+            assert_eq!(owner, CodeOwner::Voter(Box::new(voter.clone())));
+        }
+        let read = store.listed() - before;
+        assert!(read < voters.len() * voters.len() / 3, "{read} records were read");
     }
 
     #[tokio::test]
