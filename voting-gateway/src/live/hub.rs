@@ -31,7 +31,7 @@ use super::command::{ClientId, Command, DisconnectReason, Outbox, Subscription};
 use super::feed::{Feed, Source, Update};
 use super::frame::{self, LiveError};
 use super::payload::{self, GENESIS_POSITION};
-use super::topic::Topic;
+use super::topic::{CertifiedKeys, Topic};
 use crate::access::pseudonym_in;
 use crate::access::settings::Settings;
 use crate::access::viewer::{Drafts, Viewer};
@@ -395,8 +395,11 @@ impl Hub {
                 Entry::Cast(_) => self.ballot(&election, applied, position, at),
                 Entry::Certify(certification) => {
                     let voters = &certification.content.voters;
-                    let data = payload::certified(&election, position, at, voters.len());
-                    self.send(&Channel::Election(election.id(), Aspect::Status), position, "certified", &data);
+                    // Every open ballot page follows this channel, so a frame for each key would cost the square of the voters.
+                    if let Some(topic) = self.topics.get_mut(&Channel::Election(election.id(), Aspect::Status)) {
+                        let count = topic.pending.certified.map_or(0, |earlier| earlier.count) + voters.len();
+                        topic.pending.certified = Some(CertifiedKeys { count, position, at });
+                    }
                     let own: HashSet<String> =
                         voters.iter().filter_map(|voter| self.accounts.get(&voter.pseudonym).cloned()).collect();
                     for account in own {
@@ -541,6 +544,13 @@ impl Hub {
         if let (Channel::Election(id, _), Some((last, _))) = (channel, pending.ballots.last()) {
             let total = self.state.election(*id).map_or(0, |election| Turnout::of(election).ballots);
             self.emit(channel, *last, "ballots", &payload::ballots(&pending.ballots, Some(total)));
+        }
+        if let Some(keys) = pending.certified
+            && let Channel::Election(id, _) = channel
+            && let Some(election) = self.state.election(*id)
+        {
+            let data = payload::certified(election, keys.position, keys.at, keys.count);
+            self.emit(channel, keys.position, "certified", &data);
         }
         let mut figures: Vec<_> = pending.figures.into_iter().collect();
         figures.sort_unstable_by_key(|(_, position)| *position);

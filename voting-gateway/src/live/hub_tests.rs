@@ -176,6 +176,26 @@ async fn a_client_whose_frames_pile_up_is_let_go_and_the_others_stay() {
 }
 
 #[tokio::test]
+async fn a_block_of_many_new_keys_is_one_event() {
+    let mut world = World::new();
+    let keys = 2 * MAX_QUEUED_FRAMES as u64;
+    let larger = world.chain.act(world.election, Act::ExtendRoll { voters: keys, weight: keys, reason: "Forgotten".to_owned() });
+    world.block(&[larger]);
+    let mut follower = world.enter().await;
+    world.subscribe(&follower, world.channel(Aspect::Status)).await.unwrap();
+    let certify = |voter| world.chain.certification(world.election, [(testing::pseudonym(voter), 1, voter)].into_iter());
+    let entries: Vec<_> = (3..3 + keys).map(certify).collect();
+    world.block(&entries);
+
+    let mut event = follower.next().await;
+    while event["type"] != "certified" {
+        event = follower.next().await;
+    }
+    assert_eq!(event["data"]["count"], keys);
+    assert_eq!(follower.disconnect_reason.get(), None);
+}
+
+#[tokio::test]
 async fn a_client_has_so_many_channels_and_no_more() {
     let mut world = World::new();
     let follower = world.enter().await;

@@ -7,6 +7,7 @@ use serde_json::Value;
 use tokio::time::Instant;
 use voting_core::ids::ElectionId;
 use voting_core::state::Position;
+use voting_core::time::Timestamp;
 use voting_gateway_ledger::ledger::events::BallotEvent;
 
 use super::command::ClientId;
@@ -34,13 +35,23 @@ pub(super) struct Pending {
     pub(super) figures: BTreeMap<ElectionId, Position>,
     /// New ballots.
     pub(super) ballots: Vec<(Position, BallotEvent)>,
+    /// New keys of voters.
+    pub(super) certified: Option<CertifiedKeys>,
     /// A new block.
     pub(super) block: bool,
 }
 
+/// How many keys were certified, and where and when the last one was.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct CertifiedKeys {
+    pub(super) count: usize,
+    pub(super) position: Position,
+    pub(super) at: Timestamp,
+}
+
 impl Pending {
     fn is_empty(&self) -> bool {
-        self.figures.is_empty() && self.ballots.is_empty() && !self.block
+        self.figures.is_empty() && self.ballots.is_empty() && self.certified.is_none() && !self.block
     }
 }
 
