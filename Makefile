@@ -380,7 +380,7 @@ MEETING_SPEED = ulimit -n "$$(ulimit -Hn)" && $(BENCHES)/meeting_speed
 WAY_TO_A_VOTE = cd $(WEB) && VOTING_BIN=$(CURDIR)/target/release/voting CHROMIUM="$$(command -v chromium-headless-shell)" npm run --silent way-to-a-vote
 
 .PHONY: bench
-bench: test-tools web-tools bench-voters bench-backups bench-meeting bench-disk bench-small bench-members bench-mix bench-count ## Whole voters, votes per second, time to finality, counts, sealed ballots, lists, mails and the way to a vote, beside the machine's own limits
+bench: test-tools web-tools bench-voters bench-election bench-backups bench-meeting bench-disk bench-small bench-members bench-mix bench-count ## Whole voters, votes per second, time to finality, counts, sealed ballots, lists, mails and the way to a vote, beside the machine's own limits
 	$(BENCH_BUILD) --examples
 	target/release/voting bench --runs 3 --etcd
 	target/release/voting bench --runs 3 --etcd --deployed
@@ -418,6 +418,12 @@ bench-voters: tools ## The part of bench that measures whole voters, from the li
 	target/release/voting bench --runs 3 --voters 1000
 	target/release/voting bench --runs 3 --voters 400 --deployed
 
+.PHONY: bench-election
+bench-election: tools ## The part of bench that holds a whole election on a network, with 10,000 and with 100,000 voters
+	$(call install,redis-server)
+	$(BENCH_BUILD)
+	ulimit -n "$$(ulimit -Hn)" && target/release/voting bench --election 10000,100000
+
 .PHONY: bench-backups
 bench-backups: tools ## The part of bench that measures the continuous copy, backups and restores
 	$(BENCH_BUILD) --example backup_speed
@@ -437,9 +443,10 @@ bench-disk bench-small: bench-%: tools
 	$(MEETING_SPEED) $*
 
 .PHONY: bench-members
-bench-members: tools ## The part of bench that measures importing and comparing 50,000 and 500,000 members
-	$(BENCH_BUILD) --example members_speed
+bench-members: tools ## The part of bench that measures importing 50,000 and 500,000 members, and everyday requests
+	$(BENCH_BUILD) --example members_speed --example everyday_speed
 	$(BENCHES)/members_speed
+	$(BENCHES)/everyday_speed
 
 .PHONY: bench-mix
 bench-mix: tools ## The part of bench that measures secret rankings, beside belenios-tool
