@@ -57,7 +57,7 @@ fn a_whole_election_outlasts_the_loss_of_a_redis_primary_and_an_authority() {
             assert!(figures[figure].as_f64().unwrap() > 0.0, "{figures}");
         }
     }
-    for figure in ["requests", "live_updates"] {
-        assert!(step("voting")["page"][figure].as_u64().unwrap() > 0, "{}", step("voting"));
-    }
+    // The page repeats its requests every few seconds, so any one step may have none.
+    assert!(steps.iter().any(|step| step["page"]["requests"].as_u64().unwrap() > 0), "{report}");
+    assert!(step("voting")["page"]["live_updates"].as_u64().unwrap() > 0, "{}", step("voting"));
 }
