@@ -61,3 +61,9 @@ fn a_whole_election_outlasts_the_loss_of_a_redis_primary_and_an_authority() {
     assert!(steps.iter().any(|step| step["page"]["requests"].as_u64().unwrap() > 0), "{report}");
     assert!(step("voting")["page"]["live_updates"].as_u64().unwrap() > 0, "{}", step("voting"));
 }
+
+#[test]
+fn a_whole_election_takes_no_settings_from_the_environment() {
+    let operator = Person::at(&nobody()).with_env("VOTING__OFFICE", "City of Example");
+    operator.line("bench --election 30").exits(2).on_stderr("VOTING__OFFICE");
+}

@@ -114,6 +114,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     };
     let program = || std::env::current_exe().map_err(|error| CliError::failure(error, "report this"));
     if !args.election.is_empty() {
+        refuse_inherited_settings()?;
         let mut elections = Vec::new();
         for voters in args.election {
             elections.push(Box::pin(bench.election(&program()?, voters as usize)).await?);
@@ -141,6 +142,17 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         let figures = bench.embedded().await?;
         out.result(&figures, || describe_embedded(&figures))
     }
+}
+
+/// The servers inherit the environment, which overrides their files. They would then use somebody's real Redis or folders.
+fn refuse_inherited_settings() -> Result<()> {
+    for variable in std::env::vars_os() {
+        let name = variable.0.to_string_lossy();
+        if name.to_ascii_uppercase().starts_with("VOTING__") {
+            return Err(CliError::usage(format!("{name} would override a setting of the benchmark's own network"), "unset it"));
+        }
+    }
+    Ok(())
 }
 
 fn parse_row(name: &str) -> std::result::Result<VoterPart, String> {
