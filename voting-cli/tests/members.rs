@@ -1,6 +1,7 @@
 //! The member list on the command line: on the store of one server, and on Redis Cluster.
 
 use voting_cluster::testing::Deployment;
+use voting_gateway::testing::smtp::MailServer;
 
 use crate::support::Person;
 use crate::support::deployment::{person, voting};
@@ -95,4 +96,49 @@ fn a_changed_address_is_pointed_out_and_a_new_link_is_offered() {
     Person::at(&server.url).run(&["vote", astray["link"].as_str().unwrap(), "--choice", "Bob"]).exits(3).says("no newer link");
     admin.line("voters edit Board 3 --name Eve").exits(0).says("--new-link");
     admin.line("voters edit Board 1 --name Di --email di@example.org").exits(0).says("their link was replaced");
+}
+
+/// Announces the election `Board`. Voter 1 has an email address, and voter 2 has none.
+fn announce_board(server: &Server) -> Person {
+    let admin = server.administrator("secretary@example.org");
+    admin.with_stdin("Member no;Name;Email\n1;Ann Lee;ann@example.org\n2;Ben Ott;\n", &["members", "import", "-"]).exits(0);
+    admin.line("elections create --title Board --open --candidate Ada --candidate Bob").exits(0);
+    admin.line("voters fill Board --members").exits(0);
+    admin.line("elections announce Board").exits(0);
+    admin
+}
+
+fn code_of(admin: &Person, member: &str) -> String {
+    admin.json(&["members", "code", member, "--election", "Board"])["code"].as_str().unwrap().to_owned()
+}
+
+#[test]
+fn sending_a_link_changes_nothing_without_a_mail_server() {
+    let server = Server::start("");
+    let admin = announce_board(&server);
+    let before = code_of(&admin, "1");
+    let refused = admin.line("members send 1 --election Board --email new@example.org --new-link --output json").exits(3);
+    assert_eq!(refused.says("nothing was changed").error_code(), "no_mail_server");
+    assert_eq!(code_of(&admin, "1"), before);
+    let card = admin.json(&["members", "card", "1", "--election", "Board"]);
+    assert_eq!(card["elections"][0]["voter"]["email"], "ann@example.org");
+}
+
+#[test]
+fn sending_a_link_needs_an_address_and_says_what_it_changed_before_it_failed() {
+    let mail = MailServer::start();
+    let server = Server::start(&crate::mail::section(&mail));
+    let admin = announce_board(&server);
+    let before = code_of(&admin, "2");
+    admin.line("members send 2 --election Board --new-link").exits(3).says("nothing was changed").says("--email");
+    assert_eq!(code_of(&admin, "2"), before);
+
+    // A voter gets at most five such mails an hour, which their card does not show beforehand.
+    for _ in 0..5 {
+        admin.line("members send 2 --election Board --email ben@example.org").exits(0);
+    }
+    let failed = admin.line("members send 2 --election Board --email ott@example.org --new-link --output json");
+    let failed = failed.says("address has been corrected").says("link has been replaced").says("voting members code 2");
+    assert_eq!(failed.error_code(), "too_many_requests");
+    assert_ne!(code_of(&admin, "2"), before);
 }

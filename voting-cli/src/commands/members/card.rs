@@ -9,6 +9,7 @@ use voting_gateway::api::{
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
 use crate::link_advice;
+use crate::lists::quoted;
 use crate::local_time::format_field;
 use crate::member::who;
 use crate::naming::managed;
@@ -113,18 +114,86 @@ pub(super) async fn card(args: CardArgs, members: &Members, context: &Context) -
 
 pub(super) async fn send(args: SendArgs, context: &Context) -> Result<()> {
     let (election, voter) = args.who.find(context).await?;
+    // With nothing to change first, the server's own refusal comes early enough.
+    if args.email.is_some() || args.new_link {
+        check_mailable(&election, &voter, args.email.as_deref())?;
+    }
+    let mut done = Vec::new();
     if args.email.is_some() {
         election.correct_voter(&voter.label, &VoterFacts { email: args.email, ..VoterFacts::default() }).await?;
+        done.push("their address has been corrected");
         if !args.new_link {
             link_advice::after_correction(&election, Some(&voter), &context.out).await;
         }
     }
     if args.new_link {
-        replace_link(&election, &voter, context).await?;
+        replace_link(&election, &voter, context).await.map_err(|error| after_changes(error, &done))?;
+        done.push("their link has been replaced, so the earlier ones no longer work");
     }
-    let queued = election.mail_link(&voter.label).await?;
+    let queued = match election.mail_link(&voter.label).await {
+        Ok(queued) => queued,
+        Err(error) if done.is_empty() => return Err(error.into()),
+        Err(error) => {
+            let mut error = after_changes(error.into(), &done);
+            let target = target(&election, &voter);
+            error.next =
+                format!("mail their link later with `voting members send {target}`, or show it now: voting members code {target}");
+            return Err(error);
+        }
+    };
     let address = queued.email.as_deref().unwrap_or_default();
     context.out.result(&queued, || format!("The link is on its way to {address}. `voting members card` shows what becomes of it."))
+}
+
+/// Refuses if the card already shows that no mail can go to a voter, even at `new_address`. The codes are the server's.
+fn check_mailable(election: &Election, voter: &CardVoter, new_address: Option<&str>) -> Result<()> {
+    let has_address = match new_address {
+        // Without an address, mail goes to a label that is one.
+        Some(address) => !address.trim().is_empty() || voter.label.contains('@'),
+        None => voter.link != CardLink::NoAddress,
+    };
+    let target = target(election, voter);
+    let by_hand = format!("hand it over yourself: voting members code {target} (--new-link replaces it first)");
+    let see_card = format!("see where they stand: voting members card {target}");
+    let refuse = |code: &str, reason: &str, next: String| -> Result<()> {
+        Err(CliError::new(Exit::Refused, format!("{reason}, so nothing was changed or sent"), next).with_code(code))
+    };
+    match voter.link {
+        CardLink::Struck => refuse("voter_struck", "they have been struck from the roll", see_card),
+        CardLink::OwnKey => refuse("own_key", "this server has no link for a key that was made elsewhere", see_card),
+        CardLink::Frozen => refuse("roll_frozen", "the roll is frozen", see_card),
+        CardLink::Over => refuse("wrong_phase", "voting is over", see_card),
+        CardLink::NotAnnounced => {
+            refuse("wrong_phase", "no link is mailed before the announcement", format!("announce it first, or {by_hand}"))
+        }
+        CardLink::NoMailServer => {
+            refuse("no_mail_server", "no mail server is set up", format!("ask an administrator to set one up, or {by_hand}"))
+        }
+        _ if !has_address => refuse(
+            "invalid_voter",
+            "there is no email address to send their link to",
+            format!("give one with --email, or {by_hand}"),
+        ),
+        _ => Ok(()),
+    }
+}
+
+/// Adds to an error what the command had already done.
+fn after_changes(mut error: CliError, done: &[&str]) -> CliError {
+    if done.is_empty() {
+        return error;
+    }
+    error.what = format!("{}, but the next step failed: {}", done.join(", and "), error.what);
+    // That exit code promises that nothing was changed.
+    if error.exit == Exit::Unreachable {
+        error.exit = Exit::Unknown;
+    }
+    error
+}
+
+/// Returns the arguments that name a voter in `voting members card`, `send` and `code`.
+fn target(election: &Election, voter: &CardVoter) -> String {
+    format!("{} --election {}", quoted(&voter.label), election.id())
 }
 
 pub(super) async fn code(args: CodeArgs, context: &Context) -> Result<()> {
