@@ -8,20 +8,41 @@ use clap::{Arg, Command};
 
 use crate::help::groups;
 
-/// An option that this many commands have, with the same meaning, is explained only once.
-const SHARED_BY: usize = 5;
+/// An argument or option that this many commands have, with the same meaning, is explained only once.
+const SHARED_BY: usize = 3;
 
-/// The options that are explained only once: each one's row of a table, by its name.
-type Shared = BTreeMap<String, String>;
+/// What is explained only once, each with the mark that tells it from others of its name, such as ` (2)`.
+type Shared = BTreeMap<Entry, String>;
+
+/// An argument or option, as a table explains it.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Entry {
+    name: String,
+    spelling: String,
+    meaning: String,
+}
+
+impl Entry {
+    fn of(arg: &Arg) -> Self {
+        let name = arg.get_long().map_or_else(|| arg.to_string(), |long| format!("--{long}"));
+        Self { name, spelling: spelling(arg), meaning: meaning(arg) }
+    }
+
+    fn row(&self, mark: &str) -> String {
+        format!("| `{}`{mark} | {} |\n", self.spelling, self.meaning)
+    }
+}
 
 /// Returns the global options and conventions, an index by reader, and a section for each command.
 pub(super) fn reference(mut cli: Command) -> String {
     cli.build();
-    let mut page = format!("## Options and conventions\n\n{}", table(cli.get_arguments().filter(|arg| is_shown(arg)).map(row)));
+    let globals = cli.get_arguments().filter(|arg| is_shown(arg)).map(|arg| Entry::of(arg).row(""));
+    let mut page = format!("## Options and conventions\n\n{}", table(globals));
     page += &help_text(cli.get_after_long_help());
-    let shared = shared_options(&cli);
-    page += "## Shared options\n\nA command's section says which of these it takes.\n\n";
-    page += &table(shared.values().cloned());
+    let shared = shared_entries(&cli);
+    page += "## Shared arguments and options\n\n";
+    page += "A command's section says which of these it takes. If a name has several meanings here, a number tells them apart.\n\n";
+    page += &table(shared.iter().map(|(entry, mark)| entry.row(mark)));
     page += "## Commands\n\n";
     for (heading, commands) in groups(&cli) {
         let _ = writeln!(page, "### {heading}\n\n| command | purpose |\n|---|---|");
@@ -46,22 +67,28 @@ fn own_arguments<'a>(cli: &Command, command: &'a Command) -> Vec<&'a Arg> {
     command.get_arguments().filter(|arg| is_shown(arg) && !is_inherited(arg)).collect()
 }
 
-/// Finds the options that many commands have. If one name has two such meanings, the commands with the second explain it themselves.
-fn shared_options(cli: &Command) -> Shared {
-    let mut uses: BTreeMap<(String, String), usize> = BTreeMap::new();
+/// Finds the arguments and options that several commands have, and numbers those of the same name.
+fn shared_entries(cli: &Command) -> Shared {
+    let mut uses: BTreeMap<Entry, usize> = BTreeMap::new();
     let mut commands: Vec<&Command> = subcommands(cli).collect();
     while let Some(command) = commands.pop() {
         commands.extend(subcommands(command));
         for arg in own_arguments(cli, command) {
-            if let Some(name) = arg.get_long() {
-                *uses.entry((name.to_owned(), row(arg))).or_default() += 1;
-            }
+            *uses.entry(Entry::of(arg)).or_default() += 1;
+        }
+    }
+    let mut by_name: BTreeMap<String, Vec<Entry>> = BTreeMap::new();
+    for (entry, count) in uses {
+        if count >= SHARED_BY {
+            by_name.entry(entry.name.clone()).or_default().push(entry);
         }
     }
     let mut shared = Shared::new();
-    for ((name, text), count) in uses {
-        if count >= SHARED_BY {
-            shared.entry(name).or_insert(text);
+    for entries in by_name.into_values() {
+        let is_ambiguous = entries.len() > 1;
+        for (index, entry) in entries.into_iter().enumerate() {
+            let mark = if is_ambiguous { format!(" ({})", index + 1) } else { String::new() };
+            shared.insert(entry, mark);
         }
     }
     shared
@@ -76,14 +103,15 @@ fn section(page: &mut String, cli: &Command, shared: &Shared, command: &Command,
         let mut rows = Vec::new();
         let mut names = Vec::new();
         for arg in own_arguments(cli, command) {
-            match arg.get_long() {
-                Some(name) if shared.get(name) == Some(&row(arg)) => names.push(format!("`--{name}`")),
-                _ => rows.push(row(arg)),
+            let entry = Entry::of(arg);
+            match shared.get(&entry) {
+                Some(mark) => names.push(format!("`{}`{mark}", entry.name)),
+                None => rows.push(entry.row("")),
             }
         }
         *page += &table(rows.into_iter());
         if !names.is_empty() {
-            let _ = write!(page, "[Shared options](#shared-options): {}\n\n", names.join(", "));
+            let _ = write!(page, "[Shared arguments and options](#shared-arguments-and-options): {}\n\n", names.join(", "));
         }
     }
     *page += &help_text(command.get_after_long_help());
@@ -100,10 +128,6 @@ fn table(rows: impl Iterator<Item = String>) -> String {
 
 fn is_shown(arg: &Arg) -> bool {
     !arg.is_hide_set() && arg.get_id() != "help"
-}
-
-fn row(arg: &Arg) -> String {
-    format!("| `{}` | {} |\n", spelling(arg), meaning(arg))
 }
 
 fn spelling(arg: &Arg) -> String {
