@@ -132,6 +132,9 @@ fn sending_a_link_needs_an_address_and_says_what_it_changed_before_it_failed() {
     let before = code_of(&admin, "2");
     admin.line("members send 2 --election Board --new-link").exits(3).says("nothing was changed").says("--email");
     assert_eq!(code_of(&admin, "2"), before);
+    admin.with_stdin("Email\ncy@example.org\n", &["voters", "add", "Board", "-"]).exits(0);
+    let cleared = ["members", "send", "cy@example.org", "--election", "Board", "--email", "", "--new-link"];
+    admin.run(&cleared).exits(3).says("nothing was changed");
 
     // A voter gets at most five such mails an hour, which their card does not show beforehand.
     for _ in 0..5 {

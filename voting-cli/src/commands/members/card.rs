@@ -136,8 +136,10 @@ pub(super) async fn send(args: SendArgs, context: &Context) -> Result<()> {
         Err(error) => {
             let mut error = after_changes(error.into(), &done);
             let target = target(&election, &voter);
-            error.next =
-                format!("mail their link later with `voting members send {target}`, or show it now: voting members code {target}");
+            error.next = format!(
+                "{}. Then mail their link with `voting members send {target}`, or show it now: voting members code {target}",
+                error.next.trim_end_matches('.')
+            );
             return Err(error);
         }
     };
@@ -148,8 +150,7 @@ pub(super) async fn send(args: SendArgs, context: &Context) -> Result<()> {
 /// Refuses if the card already shows that no mail can go to a voter, even at `new_address`. The codes are the server's.
 fn check_mailable(election: &Election, voter: &CardVoter, new_address: Option<&str>) -> Result<()> {
     let has_address = match new_address {
-        // Without an address, mail goes to a label that is one.
-        Some(address) => !address.trim().is_empty() || voter.label.contains('@'),
+        Some(address) => !address.trim().is_empty(),
         None => voter.link != CardLink::NoAddress,
     };
     let target = target(election, voter);
