@@ -16,6 +16,7 @@ fn a_trustee_follows_the_ceremony_with_their_key_or_the_viewing_link() {
     let voters = "email\nalice@example.org\nbob@example.org\ncarol@example.org\n";
     secretary.with_stdin(voters, &["voters", "import", "-", "--election", "Board"]).exits(0);
     secretary.run(&["elections", "publish", "Board", "--wait", "0"]).exits(0);
+    secretary.run(&["elections", "visibility", "Board"]).exits(0).on_stderr("you cannot take it back");
     let hidden = secretary.json(&["elections", "visibility", "Board"]);
     let (id, link) = (hidden["election"].as_str().unwrap(), hidden["link"].as_str().unwrap());
 

@@ -33,6 +33,9 @@ pub(super) async fn run(client: &Client, context: &Context, args: &Args) -> Resu
     let is_change = args.members_only || args.public;
     let visibility = if is_change { election.set_members_only(args.members_only).await? } else { election.visibility().await? };
     let link = election.viewing_link().await?;
+    if visibility.members_only {
+        context.out.note("Once you have shared the viewing link, you cannot take it back.");
+    }
     context.out.result(&json!({ "election": election.id(), "members_only": visibility.members_only, "link": link }), || {
         let audience = if visibility.members_only { "members only" } else { "everybody" };
         fields(&[("visible to", audience.to_owned()), ("viewing link", link.clone())])
