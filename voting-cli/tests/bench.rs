@@ -63,7 +63,9 @@ fn a_whole_election_outlasts_the_loss_of_a_redis_primary_and_an_authority() {
 }
 
 #[test]
-fn a_whole_election_takes_no_settings_from_the_environment() {
+fn the_benchmarks_servers_take_no_settings_from_the_environment() {
     let operator = Person::at(&nobody()).with_env("VOTING__OFFICE", "City of Example");
-    operator.line("bench --election 30").exits(2).on_stderr("VOTING__OFFICE");
+    for command in ["bench --election 30", "bench --voters 10", "bench --deployed", "bench --live 10"] {
+        operator.line(command).exits(2).on_stderr("VOTING__OFFICE");
+    }
 }

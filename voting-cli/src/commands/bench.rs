@@ -3,6 +3,7 @@
 mod election;
 
 use std::num::NonZeroU32;
+use std::path::PathBuf;
 
 use voting_bench::{
     BATCH, Bench, BenchError, DeployedFigures, ETCD_PART, EmbeddedFigures, Form, Layout, LiveFigures, MIN_ELECTION_VOTERS,
@@ -112,9 +113,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
         etcd: args.etcd,
         on_step: Box::new(move |step| out.note(step)),
     };
-    let program = || std::env::current_exe().map_err(|error| CliError::failure(error, "report this"));
     if !args.election.is_empty() {
-        refuse_inherited_settings()?;
         let mut elections = Vec::new();
         for voters in args.election {
             elections.push(Box::pin(bench.election(&program()?, voters as usize)).await?);
@@ -144,15 +143,17 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     }
 }
 
-/// The servers inherit the environment, which overrides their files. They would then use somebody's real Redis or folders.
-fn refuse_inherited_settings() -> Result<()> {
+/// Returns the program that the benchmark starts its servers with.
+///
+/// They inherit the environment, which overrides their files. With a setting in it, they could use somebody's real Redis or folders.
+fn program() -> Result<PathBuf> {
     for variable in std::env::vars_os() {
         let name = variable.0.to_string_lossy();
         if name.to_ascii_uppercase().starts_with("VOTING__") {
-            return Err(CliError::usage(format!("{name} would override a setting of the benchmark's own network"), "unset it"));
+            return Err(CliError::usage(format!("{name} would override a setting of the benchmark's own servers"), "unset it"));
         }
     }
-    Ok(())
+    std::env::current_exe().map_err(|error| CliError::failure(error, "report this"))
 }
 
 fn parse_row(name: &str) -> std::result::Result<VoterPart, String> {
