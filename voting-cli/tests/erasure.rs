@@ -11,6 +11,7 @@ use crate::support::bucket::{ACCESS_KEY, Bucket, PLACE, SECRET_KEY};
 use crate::support::deployment::{person, voting};
 use crate::support::server::{PASSWORD, SECRETARY, Server};
 use crate::support::session::Session;
+use crate::support::terminal::typed;
 use crate::support::{Person, eventually, text};
 
 const ROLL: &str = "Member no;Name;E-mail;Address\n\
@@ -51,7 +52,10 @@ impl Office {
 
     fn back_up(&self, config: &Path, name: &str) -> PathBuf {
         let file = self.admin.path(name);
-        self.admin.run(&["backup", "create", "--config", text(config), "-o", text(&file)]).exits(0);
+        self.admin
+            .run(&["backup", "create", "--config", text(config), "-o", text(&file)])
+            .exits(0)
+            .on_stderr("not encrypted, so keep it secret");
         file
     }
 
@@ -65,6 +69,7 @@ impl Office {
         admin.run(&["elections", "hold", id, "--reason", "A challenge"]).exits(0);
         admin.run(&["elections", "erase", id]).exits(3).says("A challenge");
         admin.run(&["elections", "hold", id, "--lift"]).exits(0);
+        typed(admin, &["elections", "erase", id], &[("[y/N]", "n\n")]).exits(2).says("First save the minutes");
         let erased = admin.json(&["elections", "erase", id]);
         assert_eq!((&erased["report"]["voters"], &erased["report"]["remains"]), (&json!(2), &json!(["backups"])), "{erased}");
         assert_eq!(found(folders, &ON_THE_ROLL), [""; 0]);

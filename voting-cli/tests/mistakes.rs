@@ -17,7 +17,7 @@ fn a_typo_is_corrected_and_an_old_link_votes_in_the_replacement() {
     let correct = |rest: &[&str]| secretary.run(&[&["elections", "correct", old.as_str()][..], rest].concat());
     correct(&["--from", "Borad", "--to", "Board"]).exits(2).on_stderr("occurs 2 times, in the title and question 1");
     correct(&["--from", "Borad", "--to", "Board", "--all"]).exits(0);
-    correct(&["--from", "Bbo", "--to", "Bob"]).exits(0);
+    correct(&["--from", "Bbo", "--to", "Bob"]).exits(0).on_stderr("must not change the meaning");
     let shown = secretary.run(&["elections", "show", &old]).exits(0).stdout;
     assert!(shown.contains("“Borad” should read “Board”") && shown.contains("Correction to question 1"), "{shown}");
     let voted = secretary.run(&["vote", link, "--choice", "Bob"]).exits(0).stderr;

@@ -42,7 +42,7 @@ fn two_tellers_count_the_paper_across_restarts() {
     ben.run(&[&count[..], &["Ada=4"]].concat()).exits(3).on_stderr("paper_exceeds");
     ben.run(&[&count[..], &["Eve=1"]].concat()).exits(2).on_stderr("1 Ada, 2 Bob");
     ben.run(&[&count[..], &["Abstain=1"]].concat()).exits(2).says("with --blank");
-    ben.run(&[&count[..], &["Ada=3"]].concat()).exits(0).on_stdout("differ");
+    ben.run(&[&count[..], &["Ada=3"]].concat()).exits(0).on_stdout("differ").on_stderr("even if you correct them");
 
     let _server = server.kill_and_restart();
     let agreed = ben.json(&[&count[..], &["ada=2", "--blank", "1"]].concat());

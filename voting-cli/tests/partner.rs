@@ -12,6 +12,7 @@ use self::relay::{Relay, Rule};
 use crate::support::club::Club;
 use crate::support::running::Running;
 use crate::support::server::{PASSWORD, SECRETARY, Server};
+use crate::support::terminal::typed;
 use crate::support::{Person, eventually, nobody, text};
 
 /// In the partner's request that hands over a new key, and in one that has steps of a trustee.
@@ -141,9 +142,11 @@ fn two_administrators_pair_their_servers_and_the_verifier_names_the_partner() {
         "{verified}"
     );
 
+    typed(&pair.home.secretary, &["partner", "end"], &[("[y/N]", "n\n")]).exits(2).says("keep the partner running");
     pair.home.secretary.line("partner end --yes").exits(0);
     let refused = pair.home.secretary.line("elections create --title Shed --candidate Yes --candidate No --partner");
     refused.exits(3).says("has no partner");
+    pair.home.secretary.line("partner invite").exits(0).on_stderr("Choose an independent organisation");
 }
 
 #[test]

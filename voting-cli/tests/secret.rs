@@ -32,7 +32,7 @@ fn rankings_are_secret_by_default_and_can_be_withdrawn_from_and_exported() {
     let keys = secretary.path("keys").display().to_string();
     secretary.run(&["voters", "credentials", "--count", "3", "--out", &keys]).exits(0);
     secretary.run(&["voters", "register", &format!("{keys}/public.json"), "--election", "Board"]).exits(0);
-    assert!(run(&secretary, "elections publish Board").contains("is scheduled"));
+    secretary.line("elections publish Board").exits(0).on_stdout("is scheduled").on_stderr("can read all the rankings");
     run(&secretary, "elections open Board");
     for (voter, first, second) in [(1, "Ada", "Cyd"), (2, "Ada", "Cyd"), (3, "Bob", "Ada")] {
         let key = format!("{keys}/{voter:04}.key");

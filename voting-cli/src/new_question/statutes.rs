@@ -53,7 +53,8 @@ pub(super) struct StatuteArgs {
     /// A text file with a candidate's statement. Repeat it for each
     #[arg(long, help_heading = HEADING, value_name = "NAME=FILE", value_parser = parse_file_of)]
     statement: Vec<(String, PathBuf)>,
-    /// Allow paper ballots too, and say which ballot counts if somebody votes both ways
+    /// Allow paper ballots too, and say which ballot counts if somebody votes both ways. A proxy's online ballot counts as
+    /// the member's own
     #[arg(long, help_heading = HEADING, value_enum, value_name = "RULE")]
     paper: Option<PrecedenceChoice>,
 }

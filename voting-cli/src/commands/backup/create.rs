@@ -17,6 +17,8 @@ use crate::session::now;
 use crate::state;
 
 const NOBODY: &str = "this backup has no accounts and no voters";
+const KEEP_SAFE: &str =
+    "The backup is not encrypted, so keep it secret. It lacks the server's own keys: keep a copy of those in another place.";
 
 /// Write a backup
 ///
@@ -70,6 +72,7 @@ pub(super) async fn create(args: Create, context: &Context) -> Result<()> {
     if let Location::Folder(data) = &location
         && let Some(made) = backup::socket::fetch(data, &out, force).map_err(file_error)?
     {
+        context.out.note(KEEP_SAFE);
         return show(&out, &made, context);
     }
     let target = NetworkStore::open(&location, true).await?;
@@ -83,6 +86,7 @@ pub(super) async fn create(args: Create, context: &Context) -> Result<()> {
     };
     let made = made.map_err(|error| store_error(error, &location, Exit::Unreachable))?;
     close(&target).await?;
+    context.out.note(KEEP_SAFE);
     show(&out, &made, context)
 }
 

@@ -74,7 +74,7 @@ struct New {
     /// An authority that gets another key; may be given several times
     #[arg(long, value_name = "NAME=KEY", value_parser = named_key)]
     rekey: Vec<Authority>,
-    /// How many authorities make a quorum: byzantine, majority, or a number
+    /// How many authorities make a quorum: byzantine, majority, or a number. The current rule is not kept unless you repeat it
     #[arg(long, default_value = "byzantine", value_name = "RULE")]
     quorum: QuorumRule,
     /// Leader policy [default: unchanged]

@@ -52,6 +52,7 @@ pub(super) async fn run(client: &Client, context: &Context, args: &Args) -> Resu
     let handle = managed(client, &args.which.election).await?;
     let mut election = handle.show().await?.election;
     let corrections = requests(&election, args)?;
+    context.out.note("A correction must not change the meaning, because ballots that were already cast still count.");
     let question = format!(
         "In {}, `{}` will be corrected to `{}`. Everybody will see this, and it cannot be undone.\nCorrect it at {}?",
         places(&corrections),

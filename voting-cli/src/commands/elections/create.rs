@@ -72,7 +72,8 @@ const HEADINGS: [(&str, &[&str]); 8] = [
 ///
 /// Ballots are secret. The server holds the key, so whoever operates it could decrypt them. To have trustees guard the key
 /// instead, name them with --trustee, or reuse those of an earlier election with --key-of. If the office has trustees of its own,
-/// they are the default. With --open the office can read the ballots. If the server has a partner, --partner gives it half the key.
+/// they are the default. If too many trustees lose their keys, there is no result. With --open the office can read the ballots. If
+/// the server has a partner, --partner gives it half the key.
 ///
 /// Next steps: `voters add`, `elections announce`, `elections open`.
 #[derive(Debug, clap::Args)]

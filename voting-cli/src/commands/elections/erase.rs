@@ -88,8 +88,10 @@ pub(super) async fn erase(client: &Client, context: &Context, args: &EraseArgs) 
     if asks && let Some(before) = &before {
         let also = if is_meeting { format!("\nSo will {SECRETARYS_TEXT}.\n") } else { " ".to_owned() };
         let title = &before.full.title;
-        let question =
-            format!("The roll and the mail records of `{title}` will be gone for good.{also}The result stays.\nErase them?");
+        let question = format!(
+            "The roll and the mail records of `{title}` will be gone for good.{also}The result stays.\n\
+             First save the minutes, and any list of who took part.\nErase them?"
+        );
         args.consent.confirm(out, &question, "nothing was erased")?;
     }
     let erased = election.erase_full().await?;

@@ -1,7 +1,7 @@
 //! `voting elections show`: prints an election.
 
 use voting_client::office::Election;
-use voting_core::election::{CountMethodId, Order, Phase};
+use voting_core::election::{BallotForm, CountMethodId, Order, Phase};
 use voting_core::text::join_with_and;
 use voting_gateway::api::{
     AudienceSize, ContestAudience, ParsedElection, RollExtensionModel, Scale, VotingStatus, WithdrawalModel,
@@ -92,6 +92,16 @@ pub(super) fn note_single_votes(election: &ParsedElection, out: &Output) {
                 "`{title}` has {seats} seats, but each voter may mark only one name. For one vote per seat, create it with --max {seats}"
             ));
         }
+    }
+}
+
+/// Says that secret rankings become public, which "secret" does not suggest.
+pub(super) fn note_public_rankings(election: &ParsedElection, out: &Output) {
+    if election.full.sealing.is_some() && election.contests.iter().any(|contest| contest.method.form() == BallotForm::Ranking) {
+        out.note(
+            "After the count, anyone who can see the election can read all the rankings, without names. Someone who buys votes \
+             could dictate a rare order and then look for it.",
+        );
     }
 }
 

@@ -188,6 +188,7 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
         super::show::warn_of_earlier_labels(&handle, &draft.election, &context.out).await;
         client.warn_of_counting_rules(id, &context.out).await;
         super::show::note_single_votes(&draft.election, &context.out);
+        super::show::note_public_rankings(&draft.election, &context.out);
         note_what_striking_takes(&draft.election, &context.out);
         for note in draft.election.full.replaces.iter().flat_map(|earlier| &earlier.notes) {
             let cancels = *note == ReplacementNote::StillRunning;

@@ -93,6 +93,7 @@ pub(super) async fn run(election: &Election, args: &CountArgs, context: &Context
     if let Some(count) = count {
         warnings(count, &figures, scale).iter().for_each(|warning| out.warn(warning));
     }
+    out.note("Your name and these figures will be published, even if you correct them later.");
     let summary = describe(&corrected, count, &figures, scale);
     let question = format!("{summary}These figures are final once another teller enters the same.\nEnter them?");
     args.consent.confirm(out, &question, "nothing was entered")?;

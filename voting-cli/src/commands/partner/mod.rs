@@ -159,6 +159,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
 async fn invite(partners: &Partners, out: &Output) -> Result<()> {
     let invitation = partners.invite().await?;
     out.result(&invitation, || invitation.link.clone())?;
+    out.note("Choose an independent organisation: a partner protects nothing if its operator works together with yours.");
     out.note(format!("the link works once, until {}, and is shown only now", format_reported(&invitation.expires_at)));
     out.next(&[
         "send it to the other organisation's administrator, who runs this on their server: voting partner accept 'LINK'".to_owned(),
@@ -247,7 +248,8 @@ async fn end(partners: &Partners, args: &StepArgs, out: &Output) -> Result<()> {
     let is_going = |one: &Pairing| !matches!(one.state, PairingState::Ending | PairingState::Ended);
     let pairing = args.which.find(partners, " to end", is_going).await?;
     let question = format!(
-        "{} No new election will be guarded, but those under way still are. To go back, you must pair again.\nEnd the pairing?",
+        "{} No new election will be guarded, but those under way still are, so keep the partner running until they are over. \
+         To go back, you must pair again.\nEnd the pairing?",
         show::relation(&pairing)
     );
     args.consent.confirm(out, &question, "the pairing stays as it is")?;

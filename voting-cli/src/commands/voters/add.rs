@@ -20,7 +20,8 @@ const LISTED_MAX: usize = 20;
 ///
 /// The list is an Excel or LibreOffice workbook, or text separated by commas, semicolons or tabs. Columns are recognised by their
 /// headings; --dry-run shows how. Notes name what was left out or may be wrong, such as hidden rows, other sheets and members who
-/// have left. Either all lines are accepted or none. Voters who are already on the roll are updated from the list.
+/// have left. Either all lines are accepted or none. Voters who are already on the roll are updated from the list, and
+/// those who are missing from it stay on the roll.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = "\
 Files:
