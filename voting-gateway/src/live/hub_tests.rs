@@ -12,6 +12,7 @@ use voting_cluster::store::MemoryStore;
 use voting_core::entry::VerifiedEntry;
 use voting_core::ids::ElectionId;
 use voting_core::seams::ManualClock;
+use voting_core::testing::chain::pseudonym;
 use voting_core::testing::{self, TestChain, definition};
 use voting_gateway_base::limits::MAX_QUEUED_FRAMES;
 use voting_gateway_ledger::ledger::privacy::Privacy;
@@ -183,7 +184,7 @@ async fn a_block_of_many_new_keys_is_one_event() {
     world.block(&[larger]);
     let mut follower = world.enter().await;
     world.subscribe(&follower, world.channel(Aspect::Status)).await.unwrap();
-    let certify = |voter| world.chain.certification(world.election, [(testing::pseudonym(voter), 1, voter)].into_iter());
+    let certify = |voter| world.chain.certification(world.election, [(pseudonym(voter), 1, voter)].into_iter());
     let entries: Vec<_> = (3..3 + keys).map(certify).collect();
     world.block(&entries);
 
