@@ -6593,7 +6593,10 @@ export interface components {
          * @description All that a member needs in order to see and verify a vote that the chair has called.
          */
         CalledVote: {
-            /** @description Present if the vote is secret: the `definition` in `GET /elections/{id}/ceremony`, which has the term for the key. */
+            /**
+             * @description Present beside the proof if the vote is secret: the `definition` in `GET /elections/{id}/ceremony`, which has the term for
+             *     the key.
+             */
             charter?: string;
             /** @description The vote, as `GET /elections/{id}` shows it to a caller without a session. */
             election: components["schemas"]["Election"];
@@ -6602,7 +6605,7 @@ export interface components {
              * @description The weight of the caller's own vote. Omitted for a representative.
              */
             my_weight?: number;
-            /** @description The proof that a quorum has certified it, as in `GET /elections/{id}/proof`. */
+            /** @description The proof that a quorum has certified it, as in `GET /elections/{id}/proof`. Empty if the request has `proof=false`. */
             proof: string;
             /** @description The caller's attendance, proxies and ballots, as in `GET /elections/{id}/me`. */
             standing: components["schemas"]["Standing"];
@@ -25643,6 +25646,11 @@ export interface operations {
                  *     It saves them all other requests before they can see and verify that vote. Without it in the response, make those.
                  */
                 question?: boolean;
+                /**
+                 * @description Whether `question` has what it takes to verify the vote, as it does by default. If not, its `proof` is empty, and it has
+                 *     no `charter`.
+                 */
+                proof?: boolean;
             };
             header?: never;
             path: {
