@@ -1,0 +1,1 @@
+export{default}from"./chair.en-3c121628.js"

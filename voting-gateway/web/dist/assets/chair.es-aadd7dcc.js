@@ -1,1 +1,0 @@
-export{default}from"./chair.en-aadd7dcc.js"

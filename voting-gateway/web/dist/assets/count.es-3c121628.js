@@ -1,0 +1,1 @@
+export{default}from"./count.en-3c121628.js"

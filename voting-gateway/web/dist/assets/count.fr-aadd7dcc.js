@@ -1,1 +1,0 @@
-export{default}from"./count.en-aadd7dcc.js"

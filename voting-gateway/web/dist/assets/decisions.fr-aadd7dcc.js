@@ -1,1 +1,0 @@
-export{default}from"./decisions.en-aadd7dcc.js"

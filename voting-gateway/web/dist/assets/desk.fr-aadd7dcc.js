@@ -1,1 +1,0 @@
-export{default}from"./desk.en-aadd7dcc.js"

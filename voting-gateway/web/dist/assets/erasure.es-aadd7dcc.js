@@ -1,1 +1,0 @@
-export{default}from"./erasure.en-aadd7dcc.js"

@@ -1,1 +1,0 @@
-export{default}from"./mail.en-aadd7dcc.js"

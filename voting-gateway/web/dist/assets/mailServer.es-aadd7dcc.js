@@ -1,1 +1,0 @@
-export{default}from"./mailServer.en-aadd7dcc.js"

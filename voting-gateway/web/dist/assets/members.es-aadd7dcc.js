@@ -1,1 +1,0 @@
-export{default}from"./members.en-aadd7dcc.js"

@@ -1,0 +1,1 @@
+export{default}from"./members.en-3c121628.js"

@@ -1,0 +1,1 @@
+export{default}from"./network.en-3c121628.js"

@@ -1,1 +1,0 @@
-export{default}from"./network.en-aadd7dcc.js"

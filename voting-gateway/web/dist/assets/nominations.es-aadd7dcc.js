@@ -1,1 +1,0 @@
-export{default}from"./nominations.en-aadd7dcc.js"

@@ -1,0 +1,1 @@
+export{default}from"./organisation.en-3c121628.js"

@@ -1,1 +1,0 @@
-export{default}from"./organisation.en-aadd7dcc.js"

@@ -1,1 +1,0 @@
-export{default}from"./paper.en-aadd7dcc.js"

@@ -1,1 +1,0 @@
-export{default}from"./partners.en-aadd7dcc.js"

@@ -1,1 +1,0 @@
-export{default}from"./remedies.en-aadd7dcc.js"

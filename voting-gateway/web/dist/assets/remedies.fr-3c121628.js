@@ -1,0 +1,1 @@
+export{default}from"./remedies.en-3c121628.js"

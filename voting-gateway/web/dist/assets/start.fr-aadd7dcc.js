@@ -1,1 +1,0 @@
-export{default}from"./start.en-aadd7dcc.js"

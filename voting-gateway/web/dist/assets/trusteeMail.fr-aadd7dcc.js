@@ -1,1 +1,0 @@
-export{default}from"./trusteeMail.en-aadd7dcc.js"

@@ -1,1 +1,0 @@
-import{o as e}from"./settings-CGITtHkh.js";import{dt as t}from"./ballot-DSqN7qMI.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};

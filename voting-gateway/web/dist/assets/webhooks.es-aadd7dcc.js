@@ -1,1 +1,0 @@
-export{default}from"./webhooks.en-aadd7dcc.js"
