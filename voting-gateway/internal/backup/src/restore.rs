@@ -241,6 +241,9 @@ impl<'a> Restorer<'a> {
             for (bucket, missing) in BUCKETS.chars().zip(missing) {
                 self.done.counts_corrected += u64::from(self.recount(election, bucket, missing).await?);
             }
+            if !self.options.dry_run {
+                roll::renew_stamp(self.store, election).await?;
+            }
         }
         if let Some(election) = election {
             if !self.options.dry_run {

@@ -83,7 +83,8 @@ async fn all(store: &dyn Store) -> BTreeMap<StoreKey, Vec<u8>> {
     let mut all = BTreeMap::new();
     for tag in tags {
         let found = store.list(&tag, KeyClass::Account, "", None, 10_000).await.unwrap();
-        all.extend(found.into_iter().map(|(key, found)| (key, found.value)));
+        // A restore gives a roll's marker a random value.
+        all.extend(found.into_iter().map(|(key, found)| (key, if tag == "rolls" { Vec::new() } else { found.value })));
     }
     all
 }
@@ -188,6 +189,23 @@ async fn what_is_there_is_kept_unless_told_otherwise() {
     assert_eq!((over.restored, over.present_other, over.overwritten), (0, 0, 1));
     assert!(can_sign_in(&store, "ada", "pass").await && !can_sign_in(&store, "ada", "changed").await);
     assert!(can_sign_in(&store, "dan", "later").await, "nothing is deleted");
+}
+
+#[tokio::test]
+async fn a_restore_changes_the_stamp_of_every_bucket() {
+    let store = original().await;
+    let file = backup_of(&store).await;
+    let mut stamps = vec![roll::stamp(&store, FIRST).await.unwrap()];
+    // The second has lost everything, so its versions begin again.
+    for store in [store, empty()] {
+        restore(&store, &file.path, GENESIS, Options { overwrite: true, ..KEEP }).await.unwrap();
+        let stamp = roll::stamp(&store, FIRST).await.unwrap();
+        assert!(stamp.iter().any(Option::is_some));
+        for earlier in &stamps {
+            assert!(earlier.iter().zip(&stamp).all(|(then, now)| now.is_none() || then != now), "{earlier:?} {stamp:?}");
+        }
+        stamps.push(stamp);
+    }
 }
 
 #[tokio::test]

@@ -46,6 +46,7 @@ mod scales;
 mod selection;
 mod service;
 mod short_links;
+mod stamp;
 mod succession;
 mod units;
 mod voter;
@@ -68,7 +69,7 @@ use voting_gateway_base::store::{BUCKETS, Pager, RecordKind, Stored, from_json, 
 use crate::proposals::changes_tag;
 use voter::is_default;
 
-pub use self::directory::stamp;
+pub use self::stamp::{renew_stamp, stamp};
 pub use self::weights::are_weights_telling;
 pub use assign::{CountedAudience, min_audience};
 pub use audience::{Audience, AudienceBuilder};

@@ -89,7 +89,8 @@ kinds! {
     /// What a gateway has found missing, for the others to see.
     MissingRevision  "revisions"                 "missing:{name}"                     Never       WithRoll;
 
-    /// A store cannot list its tags. This is erased last, so that an interrupted erasure is found again.
+    /// A store cannot list its tags. This is erased last, so that an interrupted erasure is found again. Its value is empty, or
+    /// eight random bytes from the last restore or repair.
     RollIndex        "rolls"                     "election:{election}"                Never       WithRoll;
 
     // Mail about one election.

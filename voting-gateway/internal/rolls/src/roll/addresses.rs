@@ -17,7 +17,7 @@ use voting_core::state::ElectionState;
 use voting_core::time::Timestamp;
 use voting_gateway_base::store::{BUCKETS, Pager, from_json};
 
-use super::{PATH_PREFIX, Voter, count_key, find_by_hash_prefix, tag};
+use super::{PATH_PREFIX, Voter, find_by_hash_prefix, stamp, tag};
 
 /// A corrected address is found after at most this long.
 const RECHECK_INTERVAL: Duration = Duration::from_secs(5);
@@ -35,7 +35,7 @@ struct Index {
 
 #[derive(Default)]
 struct Bucket {
-    /// The version of the bucket's total, which every write changes.
+    /// Its part of the roll's stamp.
     version: Option<u64>,
     /// The short hashes of address and label, sorted.
     entries: Box<[(u32, u32)]>,
@@ -47,8 +47,13 @@ fn short_hash(text: &str) -> u32 {
 }
 
 impl Bucket {
-    async fn update(&mut self, store: &dyn Store, election: ElectionId, digit: char) -> Result<(), StoreError> {
-        let version = store.get(&count_key(election, digit)?).await?.map(|found| found.version);
+    async fn update(
+        &mut self,
+        store: &dyn Store,
+        election: ElectionId,
+        digit: char,
+        version: Option<u64>,
+    ) -> Result<(), StoreError> {
         if version == self.version {
             return Ok(());
         }
@@ -108,8 +113,9 @@ impl Addresses {
         let index = Arc::clone(self.0.lock().entry(id).or_default());
         let mut index = index.lock().await;
         if index.checked.is_none_or(|(at, then)| then != stage || now.since(at) >= RECHECK_INTERVAL) {
-            try_join_all(index.buckets.iter_mut().zip(BUCKETS.chars()).map(|(bucket, digit)| bucket.update(store, id, digit)))
-                .await?;
+            let versions = stamp(store, id).await?;
+            let buckets = index.buckets.iter_mut().zip(BUCKETS.chars()).zip(versions);
+            try_join_all(buckets.map(|((bucket, digit), version)| bucket.update(store, id, digit, version))).await?;
             index.checked = Some((now, stage));
         }
         Ok(index.buckets.iter().flat_map(|bucket| bucket.labels(wanted)).collect())

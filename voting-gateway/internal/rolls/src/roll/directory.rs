@@ -1,7 +1,7 @@
 //! A cached index of a roll, sorted by name, for paging and searching.
 //!
-//! The store sorts voters by the hash of their label, so building the index reads them all. The versions of the buckets' totals
-//! show which parts of a cached index are still current, and only the others are read again. Every bounce changes one, while
+//! The store sorts voters by the hash of their label, so building the index reads them all. The roll's stamp
+//! shows which parts of a cached index are still current, and only the others are read again. Every bounce changes a part, while
 //! organisers' pages ask every few seconds.
 
 use std::collections::HashMap;
@@ -22,7 +22,7 @@ use voting_gateway_lists::columns::display_address;
 use voting_gateway_lists::search::{Search, Searchable, plain_spelling};
 
 use super::contact::{ContactMethod, LetterMark};
-use super::{PATH_PREFIX, Voter, count_key, find, tag};
+use super::{PATH_PREFIX, Voter, find, stamp, tag};
 
 /// How long a directory is cached after its last use.
 const IDLE_TTL: Duration = Duration::from_secs(60);
@@ -149,12 +149,6 @@ async fn read_people(store: &dyn Store, election: ElectionId, buckets: &[char]) 
         }
     }
     Ok(people)
-}
-
-/// Returns the versions of the buckets' totals. Every write to a bucket changes one.
-pub async fn stamp(store: &dyn Store, election: ElectionId) -> Result<Vec<Option<u64>>, StoreError> {
-    let version = async |bucket| Ok::<_, StoreError>(store.get(&count_key(election, bucket)?).await?.map(|found| found.version));
-    try_join_all(BUCKETS.chars().map(version)).await
 }
 
 impl Directories {

@@ -14,7 +14,7 @@ use voting_core::state::ElectionState;
 use voting_gateway_lists::columns::folded;
 
 use super::RollReader;
-use super::directory::stamp;
+use super::stamp::stamp;
 
 /// A corrected name is noticed after at most this long.
 const RECHECK_INTERVAL: Duration = Duration::from_secs(5);

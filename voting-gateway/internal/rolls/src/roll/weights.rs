@@ -14,7 +14,7 @@ use voting_core::state::ElectionState;
 use voting_gateway_ledger::ledger::members::roll_id;
 
 use super::RollReader;
-use super::directory::stamp;
+use super::stamp::stamp;
 use crate::weights::{Classes, Entitlements, Exposure, Part, Weights};
 
 /// Far more weighted, sealed elections than are ever prepared or open at one time.

@@ -25,7 +25,7 @@ use super::change::{MAX_ATTEMPTS, check_changeable, check_extendable};
 use super::plan::Edit;
 use super::service::Rolls;
 use super::write::write;
-use super::{Change, List, Progress, Unlisted, recount, register};
+use super::{Change, List, Progress, Unlisted, recount, register, renew_stamp};
 use crate::proposals::{Proposal, Request, Resolution};
 
 /// Begins the reason on the ledger, whose act would otherwise not say what it is for.
@@ -220,6 +220,7 @@ impl Rolls {
         for bucket in BUCKETS.chars() {
             recount(store, id, bucket).await?;
         }
+        renew_stamp(store, id).await?;
         for part in parts {
             self.revisions.adopt(part).await?;
         }
