@@ -196,3 +196,13 @@ async fn nobody_is_struck_unless_it_was_announced() {
     let shown = club.get("").await;
     assert!(shown.get("struck").is_none() && shown.get("awaits").is_none(), "{shown}");
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_struck_voter_needs_no_letter() {
+    let club = Club::open(Gateway::start().await, board(chair())).await;
+    assert_eq!(club.get("/reach").await["by_letter"], 5);
+    club.strike(&[1, 4]).await;
+    assert_eq!(club.get("/reach").await["by_letter"], 3);
+    assert_eq!(club.ann.invitations().await.unwrap().len(), 3);
+    club.gateway.stop().await;
+}

@@ -35,7 +35,16 @@ impl Rolls {
     pub async fn reach(&self, election: ElectionId, sends_mail: bool) -> Result<Reach, StoreError> {
         let directory = self.directories.get(self.store.as_ref(), election).await?;
         let sent_letters = sent_letters(self.store.as_ref(), election).await?;
-        Ok(self.reaches.get(election, &directory, sent_letters, sends_mail, Reach::count))
+        let state = self.ledgers.chains().election(election);
+        let struck = state.as_ref().map_or(0, |state| state.determinations().struck().voters);
+        let secret = if struck > 0 { self.keyring.load(election).await? } else { None };
+        let is_struck = |label: &str| match (&state, &secret) {
+            (Some(state), Some(secret)) => state.determinations().is_struck(&secret.pseudonym(label)),
+            _ => false,
+        };
+        Ok(self.reaches.get(election, &directory, sent_letters, sends_mail, struck, |directory, letters, sends_mail| {
+            Reach::count(directory, letters, sends_mail, is_struck)
+        }))
     }
 
     /// Whether any letter is marked as sent.

@@ -26,8 +26,8 @@ pub struct Reach {
 }
 
 impl Reach {
-    /// `letters` are the stored marks of the sent letters, by bucket.
-    pub(super) fn count(directory: &Directory, letters: &[Vec<u8>], sends_mail: bool) -> Self {
+    /// `letters` are the stored marks of the sent letters, by bucket. Somebody who has been struck needs none.
+    pub(super) fn count(directory: &Directory, letters: &[Vec<u8>], sends_mail: bool, is_struck: impl Fn(&str) -> bool) -> Self {
         let marks = letters.iter().flat_map(|bucket| bucket.as_chunks::<MARK_BYTES>().0);
         let sent: BTreeSet<LetterMark> = marks.copied().map(LetterMark).collect();
         let mut reach = Self::default();
@@ -35,6 +35,7 @@ impl Reach {
             match person.contact.without_mail(sends_mail) {
                 ContactMethod::Mail => reach.by_mail += 1,
                 ContactMethod::OwnKey => reach.own_key += 1,
+                ContactMethod::Letter if is_struck(&person.label) => {}
                 ContactMethod::Letter => {
                     reach.by_letter += 1;
                     reach.letters_out += u64::from(sent.contains(&person.mark));
@@ -52,6 +53,8 @@ struct Counted {
     /// The marks themselves. Their versions would not do, because a store that has lost a write gives its version to another.
     letters: Vec<Vec<u8>>,
     sends_mail: bool,
+    /// The number of struck voters, which only grows.
+    struck: u64,
     reach: Reach,
 }
 
@@ -67,12 +70,14 @@ impl Reaches {
         directory: &Arc<Directory>,
         letters: Vec<Vec<u8>>,
         sends_mail: bool,
+        struck: u64,
         count: impl FnOnce(&Directory, &[Vec<u8>], bool) -> Reach,
     ) -> Reach {
         let current = Arc::downgrade(directory);
         if let Some(known) = self.0.lock().get(&election)
             && known.directory.ptr_eq(&current)
             && known.sends_mail == sends_mail
+            && known.struck == struck
             && known.letters == letters
         {
             return known.reach;
@@ -83,7 +88,7 @@ impl Reaches {
         if all.len() >= MAX_ROLLS {
             all.clear();
         }
-        all.insert(election, Counted { directory: current, letters, sends_mail, reach });
+        all.insert(election, Counted { directory: current, letters, sends_mail, struck, reach });
         reach
     }
 
@@ -117,9 +122,9 @@ mod tests {
             let reach = async |sent_to: &[Voter], sends_mail: bool| {
                 let directory = directories.get(&store, ELECTION).await.unwrap();
                 let letters = sent_to.iter().map(|voter| LetterMark::of(voter).0.to_vec()).collect();
-                reaches.get(ELECTION, &directory, letters, sends_mail, |directory, letters, sends_mail| {
+                reaches.get(ELECTION, &directory, letters, sends_mail, 0, |directory, letters, sends_mail| {
                     visited.set(visited.get() + directory.people().len() as u64);
-                    Reach::count(directory, letters, sends_mail)
+                    Reach::count(directory, letters, sends_mail, |_| false)
                 })
             };
             let by_mail = Reach { by_mail: size, ..Reach::default() };
