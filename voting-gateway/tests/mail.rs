@@ -265,6 +265,29 @@ async fn a_further_ballot_is_confirmed_without_reading_the_other_voters() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn no_ballot_is_confirmed_once_that_is_switched_off() {
+    let server = MailServer::start();
+    let (gateway, admin) = posting(&server).await;
+    let id = gateway.open(&admin, |new| new["revote"] = json!("last-counts")).await;
+    let confirm = async |recorded: bool| {
+        let settings = Some(json!({"recorded": recorded, "language": "en"}));
+        expect_status(200, gateway.ask(reqwest::Method::PUT, &format!("/elections/{id}/mailings"), Some(&admin), settings).await);
+    };
+    confirm(true).await;
+    gateway.vote_as(&id, "alice", &key_of(1), marks(&[0])).await;
+    received(&server, 1).await;
+    confirm(false).await;
+    expect_status(201, gateway.vote(&id, &key_of(1), 2, marks(&[1])).await);
+
+    // Between two mailings, the sender also looks for ballots to confirm.
+    send(&gateway, &admin, &id, "reminder").await;
+    send(&gateway, &admin, &id, "invitation").await;
+    let confirmations = server.taken().into_iter().filter(|mail| mail.data.contains("your vote is recorded"));
+    assert_eq!(confirmations.count(), 1);
+    gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn no_reminder_goes_to_somebody_who_has_voted_on_paper() {
     let server = MailServer::start();
     let (gateway, admin) = posting(&server).await;

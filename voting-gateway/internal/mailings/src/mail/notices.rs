@@ -303,11 +303,14 @@ impl Sender {
         Ok(has_sent)
     }
 
-    /// Queues a confirmation for every ballot that has had none.
+    /// Queues a confirmation for every ballot that has had none, unless confirmations have been switched off.
     async fn queue_confirmations(&self, election: &ElectionState, look: Look) -> Result<(), StoreError> {
         let id = election.id();
         let store = self.mail.store.as_ref();
-        let language = self.mail.mail_settings(id).await?.language;
+        let MailSettings { recorded, language } = self.mail.mail_settings(id).await?;
+        if !recorded {
+            return Ok(());
+        }
         let earlier = self.looks.get(&id).copied();
         if let Some(voters) = look.voters_since(earlier, &self.mail.ledgers, election).await? {
             for pseudonym in voters {
