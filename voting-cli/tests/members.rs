@@ -104,6 +104,7 @@ fn announce_board(server: &Server) -> Person {
     admin.with_stdin("Member no;Name;Email\n1;Ann Lee;ann@example.org\n2;Ben Ott;\n", &["members", "import", "-"]).exits(0);
     admin.line("elections create --title Board --open --candidate Ada --candidate Bob").exits(0);
     admin.line("voters fill Board --members").exits(0);
+    admin.with_stdin("Email\ncy@example.org\n", &["voters", "add", "Board", "-"]).exits(0);
     admin.line("elections announce Board").exits(0);
     admin
 }
@@ -132,7 +133,6 @@ fn sending_a_link_needs_an_address_and_says_what_it_changed_before_it_failed() {
     let before = code_of(&admin, "2");
     admin.line("members send 2 --election Board --new-link").exits(3).says("nothing was changed").says("--email");
     assert_eq!(code_of(&admin, "2"), before);
-    admin.with_stdin("Email\ncy@example.org\n", &["voters", "add", "Board", "-"]).exits(0);
     let cleared = ["members", "send", "cy@example.org", "--election", "Board", "--email", "", "--new-link"];
     admin.run(&cleared).exits(3).says("nothing was changed");
 
@@ -144,4 +144,16 @@ fn sending_a_link_needs_an_address_and_says_what_it_changed_before_it_failed() {
     let failed = failed.says("address has been corrected").says("link has been replaced").says("voting members code 2");
     assert_eq!(failed.error_code(), "too_many_requests");
     assert_ne!(code_of(&admin, "2"), before);
+}
+
+#[test]
+fn sending_a_link_warns_if_mail_is_paused() {
+    let mail = MailServer::start();
+    let server = Server::start(&format!("{}per_day = 1\n", crate::mail::section(&mail)));
+    let admin = announce_board(&server);
+    for member in ["1", "cy@example.org"] {
+        admin.run(&["members", "send", member, "--election", "Board"]).exits(0);
+    }
+    crate::support::eventually("mail to pause", || admin.line("mail status").exits(0).stdout.contains("paused: the limit"));
+    admin.line("members send 1 --election Board --new-link").exits(0).on_stderr("has to wait").on_stderr("voting members code 1");
 }

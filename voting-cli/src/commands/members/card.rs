@@ -3,7 +3,8 @@
 use serde_json::json;
 use voting_client::office::{Election, Invitation, Members};
 use voting_gateway::api::{
-    CardElection, CardEvent, CardEventKind, CardLink, CardMissing, CardVoter, MemberCard, MemberRecord, RollAddition, VoterFacts,
+    CardElection, CardEvent, CardEventKind, CardLink, CardMissing, CardVoter, MailStatus, MemberCard, MemberRecord, RollAddition,
+    VoterFacts,
 };
 
 use crate::context::Context;
@@ -118,6 +119,7 @@ pub(super) async fn send(args: SendArgs, context: &Context) -> Result<()> {
     if args.email.is_some() || args.new_link {
         check_mailable(&election, &voter, args.email.as_deref())?;
     }
+    let bounce = if args.email.is_none() { voter.undeliverable.as_deref() } else { None };
     let mut done = Vec::new();
     if args.email.is_some() {
         election.correct_voter(&voter.label, &VoterFacts { email: args.email, ..VoterFacts::default() }).await?;
@@ -143,8 +145,22 @@ pub(super) async fn send(args: SendArgs, context: &Context) -> Result<()> {
             return Err(error);
         }
     };
+    warn_of_delivery(bounce, &target(&election, &voter), context).await?;
     let address = queued.email.as_deref().unwrap_or_default();
     context.out.result(&queued, || format!("The link is on its way to {address}. `voting members card` shows what becomes of it."))
+}
+
+/// Warns if the queued mail may be late, or may not arrive. `bounce` is why an earlier one to that address did not.
+async fn warn_of_delivery(bounce: Option<&str>, target: &str, context: &Context) -> Result<()> {
+    let by_hand = format!("To hand the link over yourself: voting members code {target}");
+    if let Some(reason) = bounce {
+        context.out.warn(format!("an earlier mail to this address bounced ({}). {by_hand}", sanitize(reason)));
+    }
+    let status = context.client()?.get::<MailStatus>("/mail/status").await;
+    if let Some(pause) = context.out.checked("whether mail is paused", status).and_then(|status| status.pause) {
+        context.out.warn(format!("this mail has to wait, because {}. {by_hand}", pause.trouble.describe()));
+    }
+    Ok(())
 }
 
 /// Refuses if the card already shows that no mail can go to a voter, even at `new_address`. The codes are the server's.
