@@ -41,7 +41,11 @@ fn votes_over_http_are_measured_alone() {
 #[test]
 #[cfg(target_os = "linux")]
 fn a_whole_election_outlasts_the_loss_of_a_redis_primary_and_an_authority() {
-    let ended = Person::at(&nobody()).line("bench --election 30 --output json").exits(0);
+    let operator = Person::at(&nobody()).with_env("PATH", &std::env::var("PATH").unwrap());
+    for ignored in ["--authorities 1", "--chains 2", "--rows steady", "--pace 5"] {
+        operator.line(&format!("bench --election 30 {ignored}")).exits(2);
+    }
+    let ended = operator.line("bench --election 30 --output json").exits(0);
     for fault in ["killed a Redis primary", "killed an authority"] {
         assert!(ended.stderr.contains(fault), "{ended:?}");
     }

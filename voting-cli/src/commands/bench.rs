@@ -52,7 +52,8 @@ pub(crate) struct Args {
     /// Hold a whole secret election of each of these sizes on a deployed network, from the member list to the erasure, and kill a
     /// Redis primary and an authority on the way. Shows the processor time, memory and disk of each step and role. Needs Linux
     #[arg(long, value_name = "VOTERS", value_delimiter = ',',
-        conflicts_with_all = ["voters", "http", "votes", "in_flight", "deployed", "runs", "etcd", "copy", "live"],
+        conflicts_with_all = ["voters", "rows", "http", "votes", "in_flight", "authorities", "deployed", "chains", "runs", "etcd",
+            "copy", "live", "pace"],
         value_parser = clap::value_parser!(u32).range(MIN_ELECTION_VOTERS as i64..=MAX_MIXED_BALLOTS as i64))]
     election: Vec<u32>,
     /// Measure only the votes over HTTP at full load
