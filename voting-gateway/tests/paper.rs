@@ -7,7 +7,7 @@ use reqwest::Method;
 use serde_json::json;
 use voting_api::{
     AwaitedPaper, FiguresModel, NewMeeting, PaperCountState, PaperFilter, PaperStage, PaperVoters, UnopenedBallots,
-    UnopenedEffectModel,
+    UnopenedEffectModel, VoteTime,
 };
 use voting_client::office::{Election, Invitation, VoteDraft, WaitsFor};
 use voting_client::trustee::{Awaited, Step};
@@ -281,6 +281,31 @@ async fn the_server_mixes_and_decrypts_only_after_the_paper() {
     desk.reaches(Phase::Published).await;
     assert_eq!(desk.ann.result().await.unwrap().contests[0].options[0].name, "Bob", "Ada leads online");
     assert_eq!(desk.votes(1).await, [7, 7]);
+    desk.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_voter_who_may_answer_no_question_is_not_marked() {
+    let discharge = || Question::motion("Discharge").audience(Audience::everyone().except([label(0)]));
+    let check = async |vote: &Election| {
+        let refusal = refused(vote.mark_paper(&PaperVoters::with_labels([label(1), label(0)])).await, "not_entitled");
+        assert!(refusal.contains(&label(0)), "{refusal}");
+        let marks = vote.mark_paper(&PaperVoters::with_labels([label(1)])).await.unwrap();
+        assert_eq!((marks.changed, marks.marked), (1, 1));
+    };
+    let desk = Desk::open(Draft::new("Board").question(discharge()).paper(Precedence::FirstWins).open_ballots(), 12).await;
+    check(&desk.ann).await;
+
+    let new = NewMeeting { title: "Autumn".into(), ..NewMeeting::default() };
+    let meeting = desk.gateway.office(&desk.token).create_meeting(&new).await.unwrap();
+    let members: Vec<_> = (0..12).map(label).collect();
+    meeting.roll().enrol(members.clone()).await.unwrap();
+    let vote = meeting.ask(VoteDraft::new(discharge()).paper(Precedence::FirstWins).when(VoteTime::Later)).await.unwrap();
+    meeting.open().await.unwrap();
+    try_join_all(members.iter().map(|member| meeting.check_in(member))).await.unwrap();
+    vote.call().await.unwrap();
+    check(&vote.election()).await;
+    drop((meeting, vote));
     desk.stop().await;
 }
 

@@ -82,7 +82,7 @@ async fn the_winner_of_one_run_off_cannot_win_another_office() {
     let chair = run_off(&synod, &first, 0).await;
     let early = run_off(&synod, &first, 1).await;
     chair.open().await.unwrap();
-    assert!(early.open().await.unwrap_err().to_string().contains("Ada also stands in the run-off for `Chair`"));
+    assert!(early.open().await.unwrap_err().to_string().contains("Ada also stands in the vote for `Chair`"));
     vote_and_close(&synod, &chair, &[&[&[0]]]).await;
     assert!(early.open().await.unwrap_err().to_string().contains("Ada has been elected to `Chair`"));
 

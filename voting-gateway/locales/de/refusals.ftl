@@ -99,6 +99,7 @@ refusal-too-few-in-vote = Nur eine oder zwei Personen haben, mit Vollmachten, di
 refusal-too-few-in-election = Nur eine oder zwei Personen haben, mit Vollmachten, die Stimmen zu „{ $title }“ abgegeben. Der Partner würde deshalb keine der Fragen auszählen. Warten Sie, bis eine dritte Person abgestimmt hat. Wer vertreten wurde, kann noch selbst abstimmen. Andernfalls ersetzen Sie die Wahl, oder brechen Sie sie ab.
 
 refusal-paper-alone-outdated = Für eine Entschlüsselung haben zu wenige online abgestimmt, und die Version auf { $name } kann das Papier nicht allein auszählen. Bitten Sie den Betreiber um ein Update.
+refusal-paper-no-question = „{ $label }“ ist bei keiner Frage stimmberechtigt, daher wurde niemand vermerkt. Legen Sie den Umschlag ungeöffnet beiseite.
 refusal-paper-no-option = Die Option { $option } gibt es nicht.
 refusal-paper-too-many-options = Keine Frage hat { $number } Optionen.
 refusal-paper-too-many-rankings = Es gibt { $given } verschiedene Rangfolgen, aber nur etwa { $room } dieser Länge haben Platz.
@@ -186,7 +187,7 @@ refusal-run-off-lost-limit = „{ $title }“ begrenzt die Sitze in allen Wahlg�
 refusal-run-off-newcomer = Für „{ $title }“ hat niemand namens { $name } kandidiert. Die Regel, dass jede Person nur ein Amt haben darf, könnte diese Person deshalb nicht erkennen. Behalten Sie die Namen des letzten Wahlgangs bei, und berichtigen Sie einen Tippfehler nach der Ankündigung der Stichwahl.
 refusal-run-off-withdraw-holder = { $name } ist für „{ $office }“ gewählt und kann hier nicht kandidieren. Nehmen Sie die Person aus der Wahl.
 refusal-run-off-has-holder = { $name } ist für „{ $office }“ gewählt und kann hier nicht kandidieren. Löschen Sie diesen Entwurf, und legen Sie die Stichwahl neu an.
-refusal-run-off-awaited = { $name } kandidiert auch in der Stichwahl für „{ $office }“ und darf nur ein Amt haben. Warten Sie, bis deren Ergebnis veröffentlicht ist, oder brechen Sie sie ab.
+refusal-run-off-awaited = { $name } kandidiert auch in der Wahl für „{ $office }“ und darf nur ein Amt haben. Warten Sie, bis deren Ergebnis veröffentlicht ist, oder brechen Sie sie ab.
 refusal-run-off-nobody-eligible = Nach den Regeln kann niemand von den Übrigen einen Sitz erhalten.
 refusal-run-off-of-lists = Sitze für Listen werden in einer einzigen Zählung verteilt. Dafür gibt es keine Stichwahl.
 refusal-run-off-default-option = Die Standardoption dieser Frage hat entschieden, was offen bleibt. Stellen Sie die ganze Frage noch einmal.

@@ -123,6 +123,7 @@ refusal-too-few-in-election = only one or two people have cast the ballots on `{
 ## Paper ballots
 
 refusal-paper-alone-outdated = too few have voted online for a decryption, and { $name } runs a version that cannot count the paper alone: ask the operator to upgrade it
+refusal-paper-no-question = `{ $label }` may answer none of the questions, so nobody was marked: set their envelope aside unopened
 refusal-paper-no-option = option { $option } does not exist
 refusal-paper-too-many-options = no question has { $number } options
 refusal-paper-too-many-rankings = there are { $given } different rankings, and about { $room } of this length fit
@@ -220,7 +221,7 @@ refusal-run-off-lost-limit = `{ $title }` limits its seats by `{ $label }` over 
 refusal-run-off-newcomer = nobody called { $name } stood for `{ $title }`, so the rule of one office could not recognise them: keep the names of the last round, and correct a typo once the run-off is announced
 refusal-run-off-withdraw-holder = { $name } has been elected to `{ $office }`, and cannot stand here: withdraw them
 refusal-run-off-has-holder = { $name } has been elected to `{ $office }`, and cannot stand here: delete this draft, and set the run-off up again
-refusal-run-off-awaited = { $name } also stands in the run-off for `{ $office }`, and may hold only one office: wait until its result is published, or cancel it
+refusal-run-off-awaited = { $name } also stands in the vote for `{ $office }`, and may hold only one office: wait until its result is published, or cancel it
 refusal-run-off-nobody-eligible = the rules let none of the remaining candidates have a seat
 refusal-run-off-of-lists = seats that go to lists are shared out in one count, so they have no run-off
 refusal-run-off-default-option = this question's default option has decided what stays open: put the whole question again

@@ -20,12 +20,13 @@ use super::service::{Paper, paper_of};
 const MAX_NAMED: usize = 100;
 
 impl Paper {
-    /// Marks voters as having voted on paper. If one of them is unknown, nobody is marked.
+    /// Marks voters as having voted on paper. If one of them is unknown or may not vote, nobody is marked.
     pub async fn mark(&self, election: &ElectionState, named: PaperVoters) -> Result<PaperMarks, Problem> {
         let id = election.id();
         let voters = self.find_all(election, named).await?;
         for voter in &voters {
             self.rolls.check_entitled(election, &voter.label).await?;
+            self.check_has_question(election, voter)?;
         }
         let secret = self.rolls.secret(roll_id(election)).await?;
         self.check_not_instructed(election, &secret, &voters)?;
@@ -46,6 +47,15 @@ impl Paper {
             }
         }
         self.outcome(id, changed, voters)
+    }
+
+    /// The mark of somebody who is left out of every question would count them as having voted, and let their envelope in.
+    fn check_has_question(&self, election: &ElectionState, voter: &Voter) -> Result<(), Problem> {
+        let entitlement = self.rolls.entitlement(election, voter);
+        if (0..election.definition().contests.len()).any(|contest| election.terms().may_answer(contest, entitlement)) {
+            return Ok(());
+        }
+        Err(Problem::worded(Code::NotEntitled, "refusal-paper-no-question", &[("label", &voter.label)]))
     }
 
     /// The paper ballot of a represented member is their holder's, who cannot vote for somebody who voted early on the same question.
