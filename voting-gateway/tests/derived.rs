@@ -756,13 +756,18 @@ async fn board_of_two(synod: &Synod) -> (String, Value) {
     (path, held)
 }
 
-/// Gives a vacancy's draft this question, and opens it.
-async fn open_with(synod: &Synod, draft: &Value, mut contest: Value) -> Election {
+/// Gives a vacancy's draft this question.
+async fn with_question(synod: &Synod, draft: &Value, mut contest: Value) -> Election {
     if contest["rules"].is_null() {
         contest["rules"] = json!({});
     }
     synod.ok(Method::PUT, &path_of(draft), open_ballots(&json!([contest]))).await;
-    let election = synod.office.election(draft["id"].as_str().unwrap().parse().unwrap());
+    synod.office.election(draft["id"].as_str().unwrap().parse().unwrap())
+}
+
+/// Gives a vacancy's draft this question, and opens it.
+async fn open_with(synod: &Synod, draft: &Value, contest: Value) -> Election {
+    let election = with_question(synod, draft, contest).await;
     election.open().await.unwrap();
     election
 }
@@ -906,6 +911,133 @@ async fn a_by_elections_winner_gets_no_second_office_in_a_run_off() {
     assert!(differences.to_string().contains("another office"), "{differences}");
     hold_with(&synod, &draft, needing_majority("Chair"), &[0]).await;
     assert!(!names(&run_off(&synod, &election, 1).await["contests"][0]).contains(&"Ada"));
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_by_election_waits_for_another_office_that_its_candidate_may_win() {
+    let synod = Synod::start().await;
+    let mut clerk = needing_majority("Clerk");
+    clerk["rules"] = json!({"one_office": true});
+    let election = undecided(&synod, open_ballots(&json!([needing_majority("Chair"), clerk]))).await;
+    let path = format!("/elections/{}", election.id());
+    let for_clerk = opened(&synod, &run_off(&synod, &election, 1).await).await;
+    let (draft, _) = fill(&synod, &path, &posts_of(&synod, &path).await[0], &[]).await;
+    let for_chair = with_question(&synod, &draft, needing_majority("Chair")).await;
+    let refusal = for_chair.open().await.unwrap_err().to_string();
+    assert!(refusal.contains("Ada also stands in the vote for `Clerk`"), "{refusal}");
+
+    for_clerk.cancel("The chair comes first").await.unwrap();
+    for_chair.open().await.unwrap();
+    synod.vote(&for_chair, (0..3).map(|option| vec![marks(&[option])])).await;
+    synod.close(&for_chair).await;
+    opened(&synod, &run_off(&synod, &election, 1).await).await;
+    let again = synod.office.election(run_off(&synod, &for_chair, 0).await["id"].as_str().unwrap().parse().unwrap());
+    let refusal = again.open().await.unwrap_err().to_string();
+    assert!(refusal.contains("Ada also stands in the vote for `Clerk`"), "its run-off waits too: {refusal}");
+    synod.gateway.stop().await;
+}
+
+async fn strike(synod: &Synod, second: &str, roll: &Election, member: &str) {
+    let request = roll.request_strike([member], "Has left the synod").await.unwrap();
+    synod.gateway.office(second).election(roll.id()).agree_to_strike(request.number).await.unwrap();
+}
+
+/// Casts these votes in an election that allows striking, and publishes its result.
+async fn finish_with_final_roll(synod: &Synod, election: &Election, votes: &[u16]) {
+    synod.vote(election, votes.iter().map(|option| vec![marks(&[*option])])).await;
+    election.close().await.unwrap();
+    election.declare_roll_final().await.unwrap();
+}
+
+async fn numbers_on_roll(election: &Election) -> Vec<u32> {
+    let mut numbers: Vec<u32> = election.invitations().await.unwrap().iter().map(|one| one.label.parse().unwrap()).collect();
+    numbers.sort_unstable();
+    numbers
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_vacancy_has_the_voters_of_the_posts_latest_round() {
+    let synod = Synod::start().await;
+    let olga = someone(&synod.gateway, "olga", Role::Admin).await;
+    let with_striking = |contest: Value| {
+        let mut new = open_ballots(&json!([contest]));
+        new["striking"] = true.into();
+        new
+    };
+    let first = synod.open(with_striking(for_bishops(needing_majority("Chair")))).await;
+    finish_with_final_roll(&synod, &first, &[0, 1, 2]).await;
+    let second = opened(&synod, &run_off(&synod, &first, 0).await).await;
+    strike(&synod, &olga, &second, "3").await;
+    add_kim(&synod, &olga, &second).await;
+    finish_with_final_roll(&synod, &second, &[0, 0]).await;
+
+    let path = format!("/elections/{}", first.id());
+    let held = posts_of(&synod, &path).await.remove(0);
+    let by_election = async |resigned: &[&str], bishops: u64| {
+        let (draft, _) = fill(&synod, &path, &held, resigned).await;
+        let election = synod.office.election(draft["id"].as_str().unwrap().parse().unwrap());
+        assert_eq!(election.audiences().await.unwrap()[0].voters, bishops);
+        synod.ok(Method::PUT, &path_of(&draft), with_striking(for_bishops(eve_or_fay()))).await;
+        opened(&synod, &draft).await
+    };
+    let third = by_election(&["Ada"], 2).await;
+    assert_eq!(numbers_on_roll(&third).await, [1, 2, 4, 5, 6, 7, 8, 9, 10]);
+    strike(&synod, &olga, &third, "9").await;
+    finish_with_final_roll(&synod, &third, &[0, 0]).await;
+
+    let cancelled = by_election(&["Ada", "Eve"], 2).await;
+    assert_eq!(numbers_on_roll(&cancelled).await, [1, 2, 4, 5, 6, 7, 8, 10]);
+    strike(&synod, &olga, &cancelled, "8").await;
+    cancelled.cancel("A wrong date").await.unwrap();
+    let last = by_election(&["Ada", "Eve"], 2).await;
+    assert_eq!(numbers_on_roll(&last).await, [1, 2, 4, 5, 6, 7, 10]);
+    finish_with_final_roll(&synod, &last, &[1, 1]).await;
+
+    post(&synod, &format!("/elections/{}/erasure", last.id()), json!({})).await;
+    let (draft, differences) = fill(&synod, &path, &held, &["Ada", "Eve", "Fay"]).await;
+    assert_eq!(draft["roll_size"], 0, "an older roll may have somebody who was struck since");
+    assert!(differences.to_string().contains("has no voters yet"), "{differences}");
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_yes_for_each_seat_stays_a_yes_for_each_seat() {
+    let synod = Synod::start().await;
+    let board = |title: &str, most: u16| {
+        let rules = json!({"ballot": "yes-no", "marks": most, "ties": ["fail"]});
+        json!({"title": title, "seats": 3, "options": options(&["Ada", "Bob", "Cyd", "Dan", "Eve"]), "rules": rules})
+    };
+    let election = synod.open(open_ballots(&json!([board("Board", 3), board("Council", 4)]))).await;
+    for member in 1..=3 {
+        let yes = Choice::yes_no(["Ada", "Bob", ["Cyd", "Dan", "Eve"][member - 1]], [""; 0]);
+        synod.gateway.voter(&election, &member.to_string()).await.cast(vec![yes.clone(), yes]).await.unwrap();
+    }
+    synod.close(&election).await;
+    let path = format!("/elections/{}", election.id());
+    let (draft, _) = fill(&synod, &path, &posts_of(&synod, &path).await[0], &["Ada"]).await;
+    let limits = |draft: &Value| json!([draft["contests"][0]["seats"], draft["contests"][0]["max"]]);
+    assert_eq!(limits(&draft), json!([2, 2]));
+    synod.ok(Method::DELETE, &path_of(&draft), Value::Null).await;
+    assert_eq!(limits(&run_off(&synod, &election, 0).await), json!([1, 1]));
+    assert_eq!(limits(&run_off(&synod, &election, 1).await), json!([1, 3]), "this limit was not one for each seat");
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_vacancy_has_no_order_for_ties_and_says_so() {
+    let synod = Synod::start().await;
+    let chair = json!({"title": "Chair", "method": "plurality", "options": options(&["Ada", "Bob"]), "tie_order": ["Ada", "Bob"]});
+    let election = synod.open(open_ballots(&json!([chair]))).await;
+    synod.vote(&election, [vec![marks(&[0])]]).await;
+    synod.close(&election).await;
+    let path = format!("/elections/{}", election.id());
+    let (draft, differences) = fill(&synod, &path, &posts_of(&synod, &path).await[0], &["Ada"]).await;
+    assert_eq!(draft["contests"][0]["tie_order"], Value::Null);
+    assert!(differences.to_string().contains("The order for ties no longer applies"), "{differences}");
+    let later = synod.office.election(draft["id"].as_str().unwrap().parse().unwrap());
+    nominate(&synod, &later, &[1, 1]).await;
+    later.open().await.unwrap();
     synod.gateway.stop().await;
 }
 

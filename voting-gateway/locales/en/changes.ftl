@@ -117,6 +117,7 @@ result-change-majority-new = This majority is now needed: “{ $new }”.
 result-change-quorum-percent = The quorum is { $new }, not { $old }.
 result-change-quorum-base = The quorum is counted in a different way.
 result-change-ties = Ties are settled in a different way.
+result-change-tie-order-gone = The order for ties no longer applies. If you need one, set it once the candidates are known.
 result-change-shown-order = Voters see the options in a different order.
 result-change-counting = Another counting setting has changed.
 result-change-motion = It is now a motion.
@@ -137,11 +138,11 @@ result-change-still-withdrawn = “{ $title }”: { $name } stays on the ballot,
 result-change-sitting = Still in office: { $names }. They must not stand. The server does not check this, so refuse their nomination.
 result-change-sitting-unknown = The server does not know “{ $label }” for { $name }, so their seat is not counted towards that limit. If it should be, add it in the rules.
 result-change-seat-names-unknown = The server cannot tell which of the named seats are open, so the draft names none. Add the right names in the rules.
-result-change-from-first-election = The rules and the voters come from this post’s first election. Whatever you changed for a later one is not carried over.
+result-change-from-first-election = The rules come from this post’s first election. Rules that you changed for a later one are not carried over.
 result-change-by-election = This election fills a vacancy. Nobody who still holds a seat in this post may stand. The server does not check this, so check the candidates yourself.
 result-change-other-offices = Those who hold another office are not left out automatically. Check this before you admit a candidate.
 result-change-outside-meeting = This election takes place outside the meeting, so the meeting’s quorum and proxies do not apply.
-result-change-same-voters = The draft has the voters of that time. Check who has joined or left since, and add again anybody who votes with their own key.
+result-change-same-voters = The draft has the voters of the latest vote on this post. Check who has joined or left since, and add again anybody who votes with their own key.
 result-change-no-voters = The earlier voter list has been erased, so the draft has no voters yet.
 
 ## What a repeat undoes

@@ -91,11 +91,15 @@ impl DerivedApi {
             None => post.next_id()?,
         };
         let mut derived = derive(id)?;
+        let sources = self.0.elections.voter_sources(&post, &derived.charter);
+        // The draft would show the caller who votes in a round that another team has taken over.
+        self.check_also_runs(headers, sources.roll.id()).await?;
+        self.check_also_runs(headers, sources.groups.id()).await?;
         if self.0.ledgers.chains().election(id).is_none() {
-            self.0.rolls.check_parts(earlier.id()).await?;
+            self.0.rolls.check_parts(sources.roll.id()).await?;
             self.0.access.copy_team(earlier.id(), id).await?;
         }
-        self.0.elections.create_for_vacancy(&earlier, &mut derived).await?;
+        self.0.elections.create_for_vacancy(&earlier, &sources, &mut derived).await?;
         note_about(&format!("election {id}"));
         // The draft may have been deleted, or its team changed, since the first attempt.
         self.0.access.require_manager(headers, &id.to_string()).await?;

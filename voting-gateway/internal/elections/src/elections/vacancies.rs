@@ -33,6 +33,12 @@ pub struct Post {
     next_id: Option<ElectionId>,
 }
 
+/// The elections or the meeting from which a post's next election takes its voters.
+pub struct VoterSources {
+    pub roll: Arc<ElectionState>,
+    pub groups: Arc<ElectionState>,
+}
+
 /// What one election and its run-offs have done for a post.
 struct Filling {
     called: CalledPost,
@@ -256,11 +262,28 @@ impl Elections {
             Ok(Charter { definition, terms: terms.with_nominations(None) })
         })?;
         check_draft(&derived.charter)?;
-        let with_roll = post.vote.meeting_id().unwrap_or_else(|| post.vote.id());
-        if !derived.charter.terms.audiences().is_empty() && self.ledgers.erased_at(with_roll).is_some() {
+        let with_groups = self.voter_sources(post, &derived.charter).groups;
+        if !derived.charter.terms.audiences().is_empty() && self.ledgers.erased_at(with_groups.id()).is_some() {
             return Err(Problem::worded(Code::Erased, "refusal-vacancy-group-erased", &[]));
         }
         Ok(derived)
+    }
+
+    /// Returns the rounds that last said who votes on a post. `charter` is that of its next election.
+    pub fn voter_sources(&self, post: &Post, charter: &Charter) -> VoterSources {
+        let run_offs = self.run_offs();
+        let first = self.ledgers.meeting_of(&post.vote);
+        let mut sources = VoterSources { roll: Arc::clone(&first), groups: first };
+        let needed = charter.terms.audiences();
+        for round in run_offs.announced_rounds(&post.vote, post.number) {
+            let has_groups = !needed.is_empty() && needed.iter().all(|name| round.terms().audiences().contains(name));
+            // A run-off's groups are fixed to the voters of the round before, and would not follow the member list.
+            if has_groups && run_offs.earlier_round(&round).is_none() && self.ledgers.erased_at(round.id()).is_none() {
+                sources.groups = Arc::clone(&round);
+            }
+            sources.roll = round;
+        }
+        sources
     }
 
     /// The rule stands on the later of two questions, but a by-election can break it for either.
@@ -272,23 +295,29 @@ impl Elections {
     }
 
     /// Sets up that election as a draft, as far as an earlier attempt has not. Its differences gain those in the roll.
-    pub async fn create_for_vacancy(&self, earlier: &ElectionState, derived: &mut Derived) -> Result<(), Problem> {
+    pub async fn create_for_vacancy(
+        &self,
+        earlier: &ElectionState,
+        sources: &VoterSources,
+        derived: &mut Derived,
+    ) -> Result<(), Problem> {
         let id = derived.charter.definition.id;
         if self.ledgers.chains().election(id).is_none() {
             let mut charter = derived.charter.clone();
             self.inherit_partner(&mut charter.definition).await?;
             // Unlike a run-off, it is held among those who are in a group today.
             let is_needed = |name: &str| derived.charter.terms.audiences().iter().any(|needed| needed == name);
-            self.rolls.copy_audiences(earlier, id, &is_needed).await?;
+            self.rolls.copy_audiences(&sources.groups, id, &is_needed).await?;
             let terms = earlier.terms();
             self.create_with_ceremony(charter, terms.has_short_ceremony() || terms.key_record().is_some()).await?;
         }
         self.check_same_seats(&derived.charter).await?;
-        if self.ledgers.erased_at(earlier.id()).is_some() {
+        // An older roll is no substitute: it would bring back those who have been struck since.
+        if self.ledgers.erased_at(sources.roll.id()).is_some() {
             derived.differences.setting.push(difference("result-change-no-voters", &[]));
             return Ok(());
         }
-        self.copy_roll_once(earlier.id(), id).await?;
+        self.copy_roll_once(sources.roll.id(), id).await?;
         derived.differences.setting.push(difference("result-change-same-voters", &[]));
         if !derived.charter.terms.audiences().is_empty() {
             derived.differences.setting.push(difference("result-change-groups-follow-list", &[]));

@@ -176,6 +176,12 @@ pub(super) fn without_candidates(sheet: &Sheet, min: u16, max: Option<u16>) -> S
     answers.retain(|answer| sheet.contest.options.get(usize::from(*answer)).is_some_and(|one| !is_kept_place(&one.name)));
 
     let mut waiting = sheet.with_only(&answers);
+    // An order for ties is that of the options, so it would pass to the kept places, and then to whoever is entered first.
+    let mut settings = sheet.contest.settings();
+    if !settings.tie_order.is_empty() {
+        settings.tie_order.clear();
+        waiting.contest = waiting.contest.clone().with_settings(&settings).unwrap_or(waiting.contest);
+    }
     let places = kept_places(answers.len(), sheet.contest.seats.max(min).max(max.unwrap_or_default()));
     waiting.contest.options.extend(places.into_iter().map(|name| ContestOption { name, description: String::new() }));
     waiting.contest.min = min;

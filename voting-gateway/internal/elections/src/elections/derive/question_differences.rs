@@ -146,6 +146,8 @@ impl Comparison<'_> {
             self.old_and_new("result-change-quorum-percent", old.quorum_percent, new.quorum_percent, word);
         }
         self.note(old.quorum_of() != new.quorum_of(), "result-change-quorum-base");
+        let had_order = !self.old.contest.settings().tie_order.is_empty();
+        self.note(had_order && self.new.contest.settings().tie_order.is_empty(), "result-change-tie-order-gone");
         self.note(old.ties() != new.ties(), "result-change-ties");
         self.note(self.old.counted().order() != self.new.counted().order(), "result-change-shown-order");
         self.note(self.found.len() == so_far && old != new, "result-change-counting");

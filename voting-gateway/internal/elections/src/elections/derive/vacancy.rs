@@ -129,7 +129,7 @@ impl Vacancy<'_> {
         self.count_sitting(&mut sheet.bylaws);
         sheet.bylaws.one_office = false;
         without_attendance(&mut sheet);
-        let (min, max) = choices_for(&self.post.limits, self.seats);
+        let (min, max) = choices_for(&self.post.limits, sheet.bylaws.ballot, self.seats);
         if takes_all(&self.post.limits) {
             return without_candidates(&sheet, min, None);
         }

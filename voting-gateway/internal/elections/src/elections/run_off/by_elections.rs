@@ -15,8 +15,8 @@ use voting_gateway_ledger::keyring::ids::marked;
 
 use super::rounds::RunOffs;
 use crate::elections::disclosure::Memo;
-use crate::elections::outcome::Candidate;
 use crate::elections::outcome::unvoted::posts_without_vote;
+use crate::elections::outcome::{Barred, Candidate};
 
 /// The post that each election fills. An id leads only forwards, so finding that takes a pass over the chain. It never changes.
 static POSTS: LazyLock<Memo<Option<(ElectionId, u16)>>> = LazyLock::new(Memo::default);
@@ -79,6 +79,7 @@ impl RunOffs<'_> {
     }
 
     /// Refuses to announce a by-election whose winners could not be told, or whose seats and sitting members may be out of date.
+    /// It also waits for the vote on another office that one of its candidates may win.
     pub(super) fn check_by_election(&self, election: &ElectionState) -> Result<(), Problem> {
         if election.was_announced() {
             return Ok(());
@@ -87,6 +88,12 @@ impl RunOffs<'_> {
         let Some((first, post)) = self.post_filled_by(&first_round) else { return Ok(()) };
         if !elects_people_to_one_post(election) {
             return Err(Problem::worded(Code::WrongPhase, "refusal-by-election-one-question", &[]));
+        }
+        // Those who hold another office may stand, because nothing records whether they have resigned from it.
+        let offices = self.offices_against(first.id(), post);
+        if let Some(Barred { candidate, office }) = offices.awaited(&Candidate::all_in(election, 0)) {
+            let values = [("name", candidate.name.as_str()), ("office", office.as_str())];
+            return Err(Problem::worded(Code::WrongPhase, "refusal-run-off-awaited", &values));
         }
         if first_round.id() != election.id() {
             // A run-off's own checks keep it up to date.
@@ -116,6 +123,30 @@ impl RunOffs<'_> {
             rounds.push(current);
             rounds.extend(run_offs);
         }
+        rounds
+    }
+
+    /// Returns the same rounds as far as they were announced, the oldest first. It includes those that were then cancelled or
+    /// replaced, because a voter who was struck or added there stays so.
+    pub(in crate::elections) fn announced_rounds(&self, first: &ElectionState, post: u16) -> Vec<Arc<ElectionState>> {
+        let mut rounds = self.later_rounds(first, post);
+        let mut cancelled = Vec::new();
+        if first.meeting_id().is_none() {
+            cancelled.extend(self.last_cancelled(first.id(), post));
+        }
+        for round in &rounds {
+            cancelled.extend(self.last_cancelled(round.id(), 0));
+        }
+        for attempt in 0..=u16::MAX {
+            let Some(original) = self.ledgers.chains().election(self.by_election_id(first.id(), post, attempt)) else { break };
+            let successors = self.lineage.successors(&original);
+            cancelled.extend([original].into_iter().chain(successors).filter(|version| version.phase() == Phase::Cancelled));
+        }
+        // Like a new run-off, it does without the changes in a cancelled round whose roll is gone.
+        cancelled.retain(|round| self.ledgers.erased_at(round.id()).is_none());
+        rounds.extend(cancelled);
+        rounds.retain(|round| round.was_announced());
+        rounds.sort_by_key(|round| entered(round, Phase::Draft));
         rounds
     }
 

@@ -182,7 +182,7 @@ impl Elections {
     ) -> Result<Charter, Problem> {
         let at = usize::from(run_off.contest);
         let whole = before.contests.get(at).ok_or(Code::NoRunOff)?;
-        let (contest, question) = narrowed(whole, asked.question(at), run_off.seats, &run_off.options);
+        let (contest, question) = narrowed(whole, asked.question(at), asked.bylaws(at).ballot, run_off.seats, &run_off.options);
         let counted = Contest { thresholds: earlier.rules().contests.get(at).ok_or(Code::NoRunOff)?.thresholds, ..contest.clone() };
         let bylaws = own_rules::carried(asked.bylaws(at), whole, &run_off.sitting, &counted)?;
         let audience = asked.audience_name(at);

@@ -3,8 +3,8 @@
 //! The count supplies the order, and says whom the limits would seat. Candidates whom it does not tell apart stay or go together.
 
 use voting_api::motions::is_proposal;
-use voting_api::{RunOffBar, RunOffKeep};
-use voting_core::count::bylaws::Bylaws;
+use voting_api::{RunOffBar, RunOffKeep, takes_all};
+use voting_core::count::bylaws::{BallotKind, Bylaws};
 use voting_core::count::internal::Seating;
 use voting_core::count::{Outcome, Role, TieBreak};
 use voting_core::election::{BallotForm, Contest, CountMethodId, Presentation, Question};
@@ -136,9 +136,15 @@ impl Offer {
 }
 
 /// Returns a defined contest and its question with only these seats and options. The audience is the run-off's first.
-pub(super) fn narrowed(contest: &Contest, question: &Question, seats: u16, options: &[u16]) -> (Contest, Question) {
+pub(super) fn narrowed(
+    contest: &Contest,
+    question: &Question,
+    ballot: BallotKind,
+    seats: u16,
+    options: &[u16],
+) -> (Contest, Question) {
     let renumbered = |option: u16| (0..).zip(options).find(|(_, kept)| **kept == option).map(|(place, _)| place);
-    let (min, max) = choices_for(contest, seats);
+    let (min, max) = choices_for(contest, ballot, seats);
     let max = max.min(u16::try_from(options.len()).unwrap_or(u16::MAX));
     let contest = Contest {
         seats,
@@ -160,11 +166,12 @@ pub(super) fn narrowed(contest: &Contest, question: &Question, seats: u16, optio
 }
 
 /// Returns the fewest and the most options that a voter may choose, if a contest is held again for only so many `seats`.
-pub(in crate::elections) fn choices_for(contest: &Contest, seats: u16) -> (u16, u16) {
-    // A vote for each seat stays a vote for each seat. The limits of other methods do not depend on the seats.
+pub(in crate::elections) fn choices_for(contest: &Contest, ballot: BallotKind, seats: u16) -> (u16, u16) {
+    // A vote for each seat stays a vote for each seat, and so does a yes. The limits of other methods do not depend on the seats.
     let max = match contest.method {
         CountMethodId::Plurality if contest.max <= contest.seats => contest.max.min(seats),
         CountMethodId::Plurality => contest.max - contest.seats + seats,
+        _ if ballot.is_yes_no() && contest.max <= contest.seats && !takes_all(contest) => contest.max.min(seats),
         _ => contest.max,
     };
     // Voters who had to choose between candidates must not now have to mark them all.
@@ -302,12 +309,12 @@ mod tests {
         let presentations = vec![photo(0, 0), photo(2, 2), photo(4, 4)];
         let question = Question { reopen: Some(5), audience: Some(3), presentations, ..Question::default() };
         let board = Contest { withdrawn: vec![1], ..contest(6, 3, majority()) };
-        let (again, asked) = narrowed(&board, &question, 2, &[2, 3, 4, 5]);
+        let (again, asked) = narrowed(&board, &question, BallotKind::Usual, 2, &[2, 3, 4, 5]);
         assert_eq!((again.seats, again.max, again.options[0].name.as_str(), again.withdrawn.len()), (2, 2, "C", 0));
         assert_eq!((asked.reopen, asked.audience, asked.presentations), (Some(3), Some(0), vec![photo(0, 2), photo(2, 4)]));
 
         let limits = |method, min, max| {
-            let (again, _) = narrowed(&Contest { method, min, max, ..board.clone() }, &question, 1, &[2, 3, 4]);
+            let (again, _) = narrowed(&Contest { method, min, max, ..board.clone() }, &question, BallotKind::Usual, 1, &[2, 3, 4]);
             (again.min, again.max)
         };
         assert_eq!([(1, 1), (3, 3), (1, 4)].map(|(min, max)| limits(CountMethodId::Plurality, min, max)), [(1, 1), (1, 1), (1, 2)]);

@@ -69,7 +69,8 @@ impl Offer {
             offer.seats = offer.unfilled;
         }
         if !bylaws.is_empty() {
-            let (again, _) = narrowed(rules, election.terms().question(at), offer.seats, &offer.everyone());
+            let (again, _) =
+                narrowed(rules, election.terms().question(at), election.terms().bylaws(at).ballot, offer.seats, &offer.everyone());
             carried(bylaws, rules, &winners, &again)?;
         }
         offer.sitting = winners;
