@@ -109,6 +109,7 @@ impl Model<'_> {
                 refuse_if(vote.rules.paper.is_none(), "the vote has no paper")?;
                 refuse_if(!matches!(vote.phase, Phase::Open | Phase::Closed), "paper is marked from the opening to the count")?;
                 refuse_if(!vote.entitled.contains(&who), "they are not entitled")?;
+                refuse_if(!vote.rules.questions.iter().any(|question| self.may_answer(question, who)), "no question is for them")?;
                 let is_holders = vote.represented.contains_key(&who) && !self.present.contains(&who);
                 let is_bound = self.is_instructed(item, who) || self.would_replace_instruction(item, who);
                 refuse_if(is_holders && is_bound, "their early ballot binds the holder")
