@@ -100,6 +100,30 @@ fn every_method_counts_from_the_ballot_to_a_verified_bundle() {
 }
 
 #[test]
+fn the_command_that_an_export_prints_elects_the_certified_winners() {
+    let network = Network::start();
+    let (admin, voters) = (network.person("admin"), voters(&network));
+    let offline = Person::at(&nobody());
+    let recount = |id: &str, said: [&[&str]; 3], winners: &[&str]| {
+        for (voter, said) in voters.iter().zip(said) {
+            voter.json(&[&["vote", id], said].concat());
+        }
+        admin.json(&["elections", "close", id]);
+        for format in ["csv", "blt"] {
+            let ballots = admin.path(&format!("{id}.{format}")).display().to_string();
+            let exported = admin.json(&["export", id, "--format", format, "-o", &ballots]);
+            let again = exported["command"].as_str().unwrap();
+            let words: Vec<&str> = again.split(' ').skip(1).map(|word| word.trim_matches('\'')).collect();
+            assert_eq!(offline.json(&words)["elected"], serde_json::json!(winners), "{again}");
+        }
+    };
+    let two_marks = open(&admin, CountMethodId::Plurality, "2", &["--max", "2"]);
+    recount(&two_marks, [&["--choice", "Cyd"], &["--choice", "Ada"], &["--choice", "Ada", "--choice", "Bob"]], &["Ada", "Bob"]);
+    let write_in = open(&admin, CountMethodId::InstantRunoff, "1", &["--candidate", "Write-in"]);
+    recount(&write_in, [&["--rank", "Ada"], &["--rank", "Ada"], &["--rank", "Write-in"]], &["Write-in"]);
+}
+
+#[test]
 fn an_election_goes_by_its_settings_and_its_ballots_are_counted_by_them_elsewhere() {
     let network = Network::start();
     let (admin, [alice, bob, _]) = (network.person("admin"), voters(&network));

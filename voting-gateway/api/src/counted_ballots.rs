@@ -14,7 +14,9 @@ use voting_core::election::BallotForm;
 use voting_core::state::{ElectionState, PaperContest};
 
 #[cfg(feature = "recounts")]
-pub use self::recount::{command, corrected_names, not_in_file, plain_command, roll, why_it_differs, withdrawn_from_lists};
+pub use self::recount::{
+    command, corrected_names, needs_rules, not_in_file, plain_command, roll, why_it_differs, withdrawn_from_lists,
+};
 
 /// Whether a question's secret rankings are mixed, and then decrypted one by one.
 #[must_use]

@@ -61,7 +61,7 @@ pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: 
     let ballots = BallotFile::of_contest_under(contest, bylaws, cast, is_weighted).map_err(wrong)?;
     let text = if args.format == Contents::Blt { ballots.to_blt() } else { ballots.to_csv() }.map_err(wrong)?;
     let scale = client.units(id).await?.scale().in_contest(election.terms(), at);
-    let rules_file = (!bylaws.is_empty()).then(|| args.out.with_extension("rules.toml"));
+    let rules_file = counted_ballots::needs_rules(&election, at).then(|| args.out.with_extension("rules.toml"));
     // The rules come first, so that nothing is written if others are in their way.
     if let Some(path) = &rules_file {
         let rules = RulesFile::of(contest, bylaws).to_toml();
@@ -80,7 +80,7 @@ pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: 
     let (file, rules_file) = (args.out.display().to_string(), rules_file.map(|path| path.display().to_string()));
     let counting = match &rules_file {
         Some(rules) => recount::command(&election, at, (file.as_str(), rules.as_str()), is_weighted),
-        None => Ok(counted_ballots::plain_command(&election, at, &file, is_weighted)),
+        None => recount::plain_command(&election, at, &file, is_weighted),
     };
     let mut answer = json!({
         "election": id, "file": args.out, "question": contest.title, "ballots": chosen.len(), "command": counting.as_ref().ok(),

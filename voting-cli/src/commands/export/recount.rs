@@ -1,4 +1,4 @@
-//! Finds the command that recounts exported ballots under a question's own rules, and tries it before anybody is given it.
+//! Finds the command that recounts exported ballots, and tries it before anybody is given it.
 
 use std::process::{Command, Stdio};
 
@@ -27,6 +27,13 @@ pub(super) fn command(election: &ElectionState, at: usize, files: (&str, &str), 
             None => differs.to_owned(),
         });
     }
+    Ok(command)
+}
+
+/// Like [`command`], for a question that needs no file of rules.
+pub(super) fn plain_command(election: &ElectionState, at: usize, file: &str, is_weighted: bool) -> Result<String, String> {
+    let command = counted_ballots::plain_command(election, at, file, is_weighted);
+    run(&command)?;
     Ok(command)
 }
 

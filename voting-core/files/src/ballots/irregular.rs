@@ -105,7 +105,7 @@ impl BallotFile {
 }
 
 /// Whether a name stands for write-ins in general. Numbers and punctuation do not matter: `Write-In (2)`, `(undeclared)`.
-fn is_pool(name: &str) -> bool {
+pub(crate) fn is_pool(name: &str) -> bool {
     let name = name.to_lowercase();
     let words: Vec<&str> = name.split(|c: char| !c.is_alphabetic()).filter(|word| !word.is_empty()).collect();
     let joined = words.join(" ").replace("write in", "writein");

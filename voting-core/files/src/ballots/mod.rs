@@ -40,6 +40,7 @@ use std::io::{BufRead, Read, Seek};
 pub use advice::{Advice, listed};
 pub use error::{ReadError, Reason};
 pub use file::{BallotFile, Doubt, Format};
+pub(crate) use irregular::is_pool;
 pub use irregular::{Repeated, WriteIns};
 pub use meanings::{Best, Meanings};
 pub use note::{Finding, Note};

@@ -182,6 +182,10 @@ fn for_contest(file: &str, contest: &Contest, bylaws: &Bylaws, roll: Roll, is_we
     if ballots::has_non_votes(&names) {
         names.iter().for_each(|name| command.option(ballots::Setting::Candidates.name(), name));
     }
+    // Likewise, an option called `Write-in` would be excluded.
+    if names.iter().any(|name| ballots::is_pool(name)) {
+        command.option(ballots::Setting::WriteIns.name(), "keep");
+    }
     // `--ties` would replace the steps of the bylaws.
     let has_own_ties = !bylaws.ties.is_empty() || bylaws.ballot.is_for_people_on_lists();
     command.thresholds(effective, if has_own_ties { effective.ties() } else { default_ties(contest.method, &names) });

@@ -2,7 +2,7 @@
 
 use voting_core::count::bylaws::{Base, Condition, Measure};
 use voting_core::count::findings::{Findings, Reason};
-use voting_core::count::{Edition, Lot, Roll};
+use voting_core::count::{CountMethodId, Edition, Lot, Roll};
 use voting_core::entry::Wording;
 use voting_core::report::{command_as_counted, command_for, command_under};
 use voting_core::state::ElectionState;
@@ -14,13 +14,22 @@ pub fn roll(election: &ElectionState, at: usize) -> Roll {
     if is_of_all { election.members_in(at) } else { election.roll_of(at) }
 }
 
-/// Returns the command for a file of ballots and a file of rules. It names the latter only if the question has rules of its own.
+/// Whether a count of a question's ballots needs a file of rules. No option can give a question's own rules, or say that a
+/// voter had several marks.
+#[must_use]
+pub fn needs_rules(election: &ElectionState, at: usize) -> bool {
+    let contest = &election.rules().contests[at];
+    let has_several_marks = contest.method == CountMethodId::Plurality && contest.max > 1;
+    has_several_marks || !election.terms().bylaws(at).is_empty()
+}
+
+/// Returns the command for a file of ballots and a file of rules. It names the latter only if the count [needs it](needs_rules).
 #[must_use]
 pub fn command(election: &ElectionState, at: usize, files: (&str, &str), is_weighted: bool) -> String {
-    let bylaws = election.terms().bylaws(at);
-    if bylaws.is_empty() {
+    if !needs_rules(election, at) {
         return plain_command(election, at, files.0, is_weighted);
     }
+    let bylaws = election.terms().bylaws(at);
     let withdrawn: Vec<u16> = election.determinations().withdrawn_in(at as u16).collect(); // an election has far fewer contests
     let bylaws = bylaws.without_people(&withdrawn);
     let contest = &election.rules().contests[at];
@@ -28,7 +37,7 @@ pub fn command(election: &ElectionState, at: usize, files: (&str, &str), is_weig
     as_counted(&command, election, at)
 }
 
-/// Returns the command for a question without rules of its own.
+/// Returns the command for a question that needs no file of rules.
 #[must_use]
 pub fn plain_command(election: &ElectionState, at: usize, file: &str, is_weighted: bool) -> String {
     as_counted(&command_for(file, &election.rules().contests[at], roll(election, at), is_weighted), election, at)
