@@ -15,6 +15,7 @@ use serde_json::{Value, json};
 use sha2::{Digest as _, Sha256};
 use tokio::sync::watch;
 use tokio::task::JoinHandle;
+use voting_client::{Draft, Question};
 use voting_cluster::clock::SystemClock;
 use voting_cluster::store::RedbStore;
 use voting_cluster::{Embedded, EmbeddedConfig, EntryStatus};
@@ -29,9 +30,10 @@ use voting_core::seams::{KeyClass, Store};
 use voting_gateway::backup::copy::{Copier, CopyError, CopyPlan, Download, Place, PlaceError, RecoveryKey, allow_claim};
 use voting_gateway::backup::schedule::{Plan, Schedule};
 use voting_gateway::backup::{Metadata, Moment, Options, Rebuild, Rebuilt, ServerSummary, Source, create, verify_server};
-use voting_gateway::{Backend, Config, GatewayState};
+use voting_gateway::{Backend, Config, GatewayState, Role};
 
 use crate::files::{pdf, serves, store_file};
+use crate::organisers::someone;
 use crate::own_secrets::erase;
 use crate::support::mailing::eventually;
 use crate::support::{Gateway, PATIENCE, expect_status, key_of, marks, roomy};
@@ -438,6 +440,35 @@ async fn nothing_promises_a_ballot_that_the_awaited_copy_lacks() {
     server.copied().await;
     assert_eq!(promises().await, (vec![200, 200, 200, 200], json!("final"), json!(true)));
     assert_eq!(gateway.send(Method::GET, &bundle, admin, None).await.status(), 200);
+    copy.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn no_strike_or_withdrawal_is_confirmed_that_the_awaited_copy_lacks() {
+    let server = Server::start(Config { ballot_wait: Duration::from_millis(300), ..roomy() }).await;
+    let copy = server.copy(|plan| plan.wait = true).await;
+    let gateway = &server.gateway;
+    let draft = Draft::new("Board").striking().question(Question::choose_one("Chair", ["Ada", "Bob", "Cyd"]));
+    let ann = gateway.office(&server.admin).create(draft).await.unwrap();
+    let ben = someone(gateway, "ben", Role::Admin).await;
+    ann.enrol((0..5).map(|voter| format!("m{voter}@example.org"))).await.unwrap();
+    ann.open().await.unwrap();
+    let strike = ann.request_strike(["m1@example.org"], "Left in May").await.unwrap().number;
+    let withdrawals = format!("/elections/{}/withdrawals", ann.id());
+    let cyd = json!({"contest": 0, "option": 2, "reason": "Moved away"});
+    let withdrawal = gateway.post(&withdrawals, Some(&server.admin), cyd).await.1["number"].clone();
+    let approvals = [format!("/elections/{}/strikes/{strike}/agree", ann.id()), format!("{withdrawals}/{withdrawal}/agree")];
+    server.copied().await;
+
+    *copy.shelf.fault.lock() = Fault::Down;
+    for approval in &approvals {
+        assert_eq!(gateway.post(approval, Some(&ben), json!({})).await.1["code"], "not_copied_yet", "{approval}");
+    }
+    *copy.shelf.fault.lock() = Fault::None;
+    server.copied().await;
+    for approval in &approvals {
+        expect_status(200, gateway.post(approval, Some(&ben), json!({})).await);
+    }
     copy.stop().await;
 }
 

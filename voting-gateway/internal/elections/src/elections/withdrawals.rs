@@ -129,6 +129,7 @@ impl Elections {
             Resolution::Settled(request) => Ok(request),
             Resolution::Agreed(request, version) => {
                 self.withdraw(id, &request.proposal).await?;
+                self.ledgers.require_safe_acts(id).await?;
                 self.proposals.settle(id, request, version).await
             }
         }

@@ -41,6 +41,13 @@ impl Ledgers {
         if self.becomes_safe(election, height, self.waits.ballot).await { Ok(()) } else { Err(Code::NotCopiedYet.into()) }
     }
 
+    /// Like [`Self::require_safe`], for all that officers have done in an election. It comes before a decision that can change the
+    /// winner is confirmed or mailed.
+    pub async fn require_safe_acts(&self, election: ElectionId) -> Result<(), Problem> {
+        let height = self.current(election)?.acts().last().map_or(Height(0), |act| act.position.height);
+        self.require_safe(election, height).await
+    }
+
     /// Waits up to `patience` until the copy has everything that is in the store now. Without a copy, it returns false at once.
     pub async fn secure_store(&self, patience: Duration) -> bool {
         let Some(copy) = self.copy.read().clone() else { return false };

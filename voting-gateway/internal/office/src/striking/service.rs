@@ -102,6 +102,7 @@ impl Strikes {
             Resolution::Settled(request) => request,
             Resolution::Agreed(request, version) => {
                 self.strike(id, &request.proposal, &secret).await?;
+                self.ledgers.require_safe_acts(id).await?;
                 let labels: Vec<&str> = request.proposal.voters.iter().map(|voter| voter.label.as_str()).collect();
                 self.mail.tell_of_strike(id, &labels, request.asked.at).await?;
                 self.proposals.settle(id, request, version).await?
