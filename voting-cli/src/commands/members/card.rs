@@ -138,10 +138,9 @@ pub(super) async fn send(args: SendArgs, context: &Context) -> Result<()> {
         Err(error) => {
             let mut error = after_changes(error.into(), &done);
             let target = target(&election, &voter);
-            error.next = format!(
-                "{}. Then mail their link with `voting members send {target}`, or show it now: voting members code {target}",
-                error.next.trim_end_matches('.')
-            );
+            // Running the same command again, as the server may advise, would replace the link once more.
+            error.next =
+                format!("mail their link later with `voting members send {target}`, or show it now: voting members code {target}");
             return Err(error);
         }
     };

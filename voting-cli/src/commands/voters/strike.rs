@@ -139,7 +139,7 @@ fn names(voters: &[StrikeRequestVoter]) -> String {
 
 fn describe(requests: &[StrikeRequest], is_too_late: bool) -> String {
     if requests.is_empty() {
-        return "Nobody has asked to strike a voter.\n".to_owned();
+        return "There is no request to strike a voter.\n".to_owned();
     }
     let rows = requests.iter().map(|request| {
         [
