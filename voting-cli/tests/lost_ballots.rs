@@ -91,8 +91,9 @@ fn a_voter_is_told_of_a_lost_ballot_keeps_its_receipt_and_votes_again() {
         voter.run(&["vote", election, "--choice", "Ada"]).exits(3).says("was lost, together with its whole election");
     }
 
+    admin.run(&["elections", "close", &ids[2]]).exits(0).on_stderr("comparing two results can reveal");
     for (id, votes) in ids.iter().zip([3, 2]) {
-        admin.run(&["elections", "close", id]).exits(0);
+        assert!(!admin.run(&["elections", "close", id]).exits(0).stderr.contains("comparing two results"));
         let result = by_link.json(&["elections", "results", id]);
         assert_eq!(
             (&result["contests"][0]["options"][0]["name"], &result["contests"][0]["options"][0]["votes"]),

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use futures_util::{StreamExt as _, stream};
 use serde_json::{Value, json};
-use voting_client::api::{CeremonyModel, LevelOfSecrecy, NewTerms, SignedEntry};
+use voting_client::api::{CeremonyModel, LevelOfSecrecy, NewTerms, SignedEntry, TodayKind};
 use voting_client::office::{Election, Invitation, Member, WaitsFor};
 use voting_client::voter::Plan;
 use voting_client::{Choice, Draft, Question};
@@ -24,6 +24,7 @@ use voting_gateway::backup::{Options, restore};
 use voting_gateway::{Backend, GatewayState, Server};
 
 use crate::support::held::Held;
+use crate::support::mailing::eventually;
 use crate::support::{PATIENCE, key_of, roomy};
 
 /// A network and one gateway, whose entries a test can hold back.
@@ -417,6 +418,23 @@ async fn after_a_restore_the_server_decrypts_only_when_an_organiser_asks_again()
     assert_eq!(control.close().await.unwrap().shown.election.phase, Phase::Tallied);
     assert_eq!(club.state(&election).sealed().unwrap().parts().len(), 1);
     assert_eq!(election.close().await.unwrap().shown.election.phase, Phase::Tallied);
+    club.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn today_says_that_a_restored_server_waits_for_a_second_close() {
+    let club = Club::start().await;
+    let election = club.enrolled(motion().striking(), 3).await;
+    election.open().await.unwrap();
+    club.vote(&election.invitations().await.unwrap(), mostly_yes).await;
+    assert_eq!(election.close().await.unwrap().waits_for, Some(WaitsFor::FinalRoll));
+    club.record_restore(&election).await;
+    let handle = election.clone();
+    let declaring = tokio::spawn(async move { handle.declare_roll_final().await });
+    let is_asked = async || club.server.office().today().await.unwrap().needs.iter().any(|item| item.kind == TodayKind::CountVotes);
+    eventually("Today asks for the count", is_asked).await;
+    assert!(election.close().await.unwrap().shown.election.phase >= Phase::Tallied);
+    declaring.await.unwrap().unwrap();
     club.stop().await;
 }
 

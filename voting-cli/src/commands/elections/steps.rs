@@ -24,6 +24,9 @@ use crate::naming::managed;
 use crate::partner;
 use crate::requests::warn_of_unanswered;
 
+const SECOND_COUNT: &str = "the server was restored from a backup. If this election had been counted before that, cancel it instead: \
+comparing two results can reveal how people voted";
+
 /// The arguments that all steps share.
 #[derive(Debug, clap::Args)]
 pub(super) struct StepArgs {
@@ -198,6 +201,9 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
             context.out.warn(&difference.message);
         }
     }
+    if matches!(step, Step::Close { .. }) && before.as_ref().is_some_and(|shown| may_be_decrypted_twice(&shown.election)) {
+        context.out.warn(SECOND_COUNT);
+    }
     if matches!(step, Step::Close { .. }) && before.as_ref().is_none_or(|shown| shown.election.phase == Phase::Open) {
         warn_of_unanswered(&handle, &context.out).await;
         if before.as_ref().is_none_or(|shown| shown.election.partner().is_some()) {
@@ -240,6 +246,11 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
     Ok(())
 }
 
+/// Whether a restore may have made the server forget that it has counted a secret election.
+fn may_be_decrypted_twice(election: &ParsedElection) -> bool {
+    election.phase <= Phase::Closed && election.full.sealing.is_some() && !election.full.restores.is_empty()
+}
+
 /// Says what an election is waiting for after a step. Otherwise it says what to do next, if `leads_on`.
 pub(super) async fn conclude(
     client: &Client,
@@ -259,6 +270,9 @@ pub(super) async fn conclude(
         context.out.next(&[step]);
     } else if let Some(awaited) = waits_for {
         let next = match awaited {
+            WaitsFor::Partner(_) if may_be_decrypted_twice(election) => {
+                format!("the server was restored, so the count may go on only once you close it again: voting elections close {id}")
+            }
             WaitsFor::Partner(_) => format!(
                 "the count finishes by itself once the partner has done its part; then see the result: voting elections results {id}"
             ),

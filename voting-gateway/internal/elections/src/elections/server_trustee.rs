@@ -196,6 +196,11 @@ impl Elections {
         Ok(self.custody.order(id).await?.is_some_and(|order| order.publishes))
     }
 
+    /// Whether the server could decrypt now, but has been restored, and so waits for an organiser to close the election again.
+    pub async fn awaits_second_close(&self, election: &ElectionState) -> Result<bool, Problem> {
+        Ok(server_duty(election) == Some(Duty::Decrypt) && !self.may_decrypt(election).await?)
+    }
+
     async fn may_decrypt(&self, election: &ElectionState) -> Result<bool, Problem> {
         let Some(restores) = restores_to_acknowledge(election) else { return Ok(true) };
         Ok(self.custody.order(election.id()).await?.is_some_and(|order| order.restores >= restores))

@@ -83,6 +83,9 @@ impl Desk<'_> {
             let tie = self.has_open_tie(&election).await?.then(|| item(TodayKind::DecideTie, &election));
             match tie.or_else(|| self.next_step(&election, now)) {
                 Some(next) => today.needs.push(next),
+                None if stop.is_none() && self.elections.awaits_second_close(&election).await? => {
+                    today.needs.push(item(TodayKind::CountVotes, &election));
+                }
                 // It is not being counted.
                 None if stop.is_some() && election.phase() == Phase::Closed => {}
                 None => {

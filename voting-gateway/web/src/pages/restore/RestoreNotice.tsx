@@ -13,6 +13,7 @@ export default function RestoreNotice({ election, forOrganiser }: { election: El
   const at = (iso: string): string => formatDateTime(iso, region);
   const isLossy = mayHaveLostBallots(election);
   const canVoteAgain = isLossy && (election.phase === 'scheduled' || election.phase === 'open');
+  const mayBeDecryptedTwice = election.sealing !== undefined && (election.phase === 'open' || election.phase === 'closed');
   return (
     <Notice tone={isLossy ? 'warning' : 'info'} title={t(isLossy ? 'lossyTitle' : 'title')}>
       {election.restores?.map(({ copied_at: copied, restored_at: restored, lost_from: lostFrom, until }) => (
@@ -21,6 +22,7 @@ export default function RestoreNotice({ election, forOrganiser }: { election: El
           {until !== undefined && ` ${t('extended', { until: at(until) })}`}
         </p>
       ))}
+      {mayBeDecryptedTwice && forOrganiser && <p>{t('secondCount')}</p>}
       {canVoteAgain && forOrganiser && (
         <>
           <p>{t('tellVoters')}</p>
