@@ -85,6 +85,9 @@ impl OwnRules {
         if let Some(note) = file.note_on_unused_labels(&labels) {
             out.note(note);
         }
+        for note in file.notes_on_replaced_labels(&labels) {
+            out.note(note);
+        }
         file.add_labels(labels);
         Ok((file != RulesFile::default()).then_some(file))
     }

@@ -191,3 +191,18 @@ fn a_maximum_for_a_value_that_nobody_has_is_refused_and_is_not_exported() {
     let run_off = Contest::new("Chair", CountMethodId::Plurality, ["Ada", "Bob"]);
     assert_eq!(RulesFile::of(&run_off, &read_rules(rules).bylaws).bylaws.limits, []);
 }
+
+#[test]
+fn a_value_that_a_table_replaces_is_named() {
+    let mut file = read_rules(
+        "limits = [{ label = 'employer', at_most = 1 }]\n\
+         candidates = [{ name = 'Ada', employer = 'Acme', born = '1990' }, { name = 'Bob', employer = 'Acme' }, \
+         { name = 'Cyd', employer = 'Zed' }]",
+    );
+    let table = read_labels(b"name,Employer,born\nAda,ACME,1991\nbob,Foo,\nCyd,,\nDan,Zed,\n").unwrap();
+    let note = "the `employer` of `Bob` is `Acme` in the rules, but `Foo` in the table of labels; the table applies";
+    assert_eq!(file.notes_on_replaced_labels(&table), [note]);
+    file.add_labels(table);
+    assert_eq!(file.bylaws.candidates[1].get("employer"), Some("Foo"));
+    assert_eq!(file.bylaws.candidates[2].get("employer"), Some("Zed"));
+}

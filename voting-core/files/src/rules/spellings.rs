@@ -21,10 +21,14 @@ pub(super) struct Spellings(HashMap<(String, String), String>);
 impl Spellings {
     /// Replaces a text by the first spelling that its scope has seen.
     pub(super) fn unify(&mut self, scope: &str, text: &mut String) {
-        let plain: String = tidied(text).to_lowercase().chars().map(narrow).collect();
-        let first = self.0.entry((scope.to_owned(), plain)).or_insert_with(|| text.clone());
+        let first = self.0.entry((scope.to_owned(), plain(text))).or_insert_with(|| text.clone());
         text.clone_from(first);
     }
+}
+
+/// Returns what all spellings of a text have in common.
+fn plain(text: &str) -> String {
+    tidied(text).to_lowercase().chars().map(narrow).collect()
 }
 
 /// Returns the usual form of a full-width character, as East Asian keyboards type it.
@@ -53,6 +57,31 @@ impl RulesFile {
                 None => candidates.push(row),
             }
         }
+    }
+
+    /// Returns a sentence for each value of the file that [`Self::add_labels`] would replace by a different one from this `table`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn notes_on_replaced_labels(&self, table: &[Labelled]) -> Vec<String> {
+        let used: Vec<String> = used_labels(&self.bylaws).iter().map(|label| key(label)).collect();
+        let stated: HashMap<String, &Labelled> = self.bylaws.candidates.iter().map(|known| (key(&known.name), known)).collect();
+        let mut notes = Vec::new();
+        for row in table {
+            let Some(known) = stated.get(&key(&row.name)) else { continue };
+            for (label, old) in known.labels.iter().filter(|(label, _)| used.contains(&key(label))) {
+                let Some((_, new)) = row.labels.iter().find(|(other, _)| key(other) == key(label)) else { continue };
+                if plain(new) != plain(old) {
+                    notes.push(format!(
+                        "the `{}` of `{}` is `{}` in the rules, but `{}` in the table of labels; the table applies",
+                        cut(label),
+                        cut(&known.name),
+                        cut(old),
+                        cut(new)
+                    ));
+                }
+            }
+        }
+        notes
     }
 }
 

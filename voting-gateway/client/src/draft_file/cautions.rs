@@ -39,6 +39,7 @@ fn unused_labels(question: &NewContest, files: &LocalFiles) -> Option<Vec<String
     };
     let mut notes: Vec<String> = unread.iter().map(|note| format!("in the table of labels, {note}")).collect();
     notes.extend(rules.note_on_unused_labels(&table));
+    notes.extend(rules.notes_on_replaced_labels(&table));
     rules.add_labels(table);
     notes.extend(note_on_unselected_values(&rules.bylaws));
     let mut options: Vec<String> = question.options.iter().map(|option| option.name.clone()).collect();
