@@ -1,9 +1,11 @@
 //! Pooled write-ins, candidates ranked twice, redacted ballots and rows of sums.
 
 use voting_ballot_files::ballots::{Advice, Repeated, WriteIns};
-use voting_ballot_files::{BallotFile, FileCount, ReadOptions, Source};
+use voting_ballot_files::{BallotFile, FileCount, FileCountError, ReadOptions, Source};
 use voting_count::CountMethodId::{self, Approval, InstantRunoff, Plurality, Score, ScottishStv};
 use voting_count::{BallotForm, Majority, Rules, Seats, Statute, Thresholds};
+
+use crate::support::{count, count_with, counter};
 
 /// The pool has the most votes, and Bob wins without it.
 const POOLED: &str = "rank1,rank2,count\nUWI,Bob,6\nUWI,,2\nAda,,4\nBob,,3\n";
@@ -170,4 +172,43 @@ fn an_unlabelled_last_row_of_sums_is_no_ballot() {
     {
         assert_eq!(read(text, method).file.lines, 3, "the last row is a ballot: {text}");
     }
+}
+
+/// Three voters mark Ada and Bob, and one marks Cyd.
+const TWO_MARKS: [&str; 4] = [
+    "Ada,Bob,Cyd\nx,x,\nx,x,\nx,x,\n,,x\n",
+    "3 2\n3 1=2 0\n1 3 0\n0\nAda\nBob\nCyd\nBoard\n",
+    "3: Ada = Bob\n1: Cyd\n",
+    "rank1,count\nAda|Bob,3\nCyd,1\n",
+];
+
+#[test]
+fn several_marks_for_several_seats_need_a_rule() {
+    let refusal = FileCountError::SeveralMarks { seats: 2 };
+    assert!(["`marks = 2`", "`marks = 1`", "approval"].iter().all(|way| refusal.remedy().contains(way)));
+    for text in TWO_MARKS {
+        let rules = Rules { seats: Some(2), ..Rules::of(Plurality) };
+        assert_eq!(read(text, Plurality).count(&rules).unwrap_err(), refusal, "{text}");
+        assert_eq!(count_with(counter("seats = 2"), text).unwrap_err(), refusal, "{text}");
+        for rules in ["seats = 2\nmarks = 2", "seats = 2\nmethod = 'approval'"] {
+            let counted = count(rules, text);
+            let mut elected = counted.elected();
+            elected.sort_unstable();
+            assert_eq!(elected, ["Ada", "Bob"], "{rules}: {text}");
+        }
+        let single = count("seats = 2\nmarks = 1", text);
+        assert_eq!((single.elected()[0], single.ballots.invalid), ("Cyd", 3), "{text}");
+        assert!(single.text().contains("--rules rules.toml"), "{}", single.text());
+    }
+    assert_eq!(count_with(counter(""), TWO_MARKS[1]).unwrap_err(), refusal, "the file states the seats");
+}
+
+#[test]
+fn marks_that_no_number_of_votes_would_save_need_no_rule() {
+    assert_eq!(count("seats = 1", TWO_MARKS[0]).ballots.invalid, 3);
+    assert_eq!(count("seats = 2\nmethod = 'dhondt'", TWO_MARKS[0]).ballots.invalid, 3);
+    assert_eq!(count("seats = 2", "1: Ada = Bob = Cyd\n3: Ada\n2: Bob\n").ballots.invalid, 1);
+    assert_eq!(count("seats = 2", "3: Ada > Bob = Cyd\n1: Cyd\n").elected(), ["Ada", "Cyd"]);
+    let rules = Rules { seats: Some(2), withdrawn: vec!["Bob".to_owned()], ..Rules::of(Plurality) };
+    assert_eq!(read(TWO_MARKS[0], Plurality).count(&rules).unwrap().elected(), ["Ada", "Cyd"]);
 }

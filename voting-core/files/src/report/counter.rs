@@ -84,7 +84,7 @@ impl FileCounter {
     /// [`FileCountError`].
     #[doc(hidden)]
     pub fn settle_doubts_without_notes(&self, source: Source) -> Result<Source> {
-        source.settle_doubts_by(&self.rules, &|source| self.count(source))
+        source.settle_doubts_by(&self.rules, &|source| self.count_settled(self.settle_doubts_without_notes(source)?, None))
     }
 
     /// The second half of [`Self::settle_doubts`].
@@ -94,12 +94,7 @@ impl FileCounter {
         let mut contest = Contest::new("", self.rules.method, &source.file.candidates);
         contest.seats = self.seats(source).unwrap_or(1);
         contest.thresholds = self.rules.thresholds;
-        for (option, name) in (0u16..).zip(&source.file.candidates) {
-            let is_named = self.rules.withdrawn.iter().any(|withdrawn| withdrawn.to_lowercase() == name.to_lowercase());
-            if is_named || source.file.withdrawn.contains(&option) {
-                contest.withdrawn.push(option);
-            }
-        }
+        contest.withdrawn = source.withdrawn_options(&self.rules);
         source.file.notes.extend(self.file.note_on_unused_list(&source.file.candidates).map(Note));
         source.file.notes.extend(notes(&bylaws, &contest, self.edition));
     }
@@ -122,6 +117,22 @@ impl FileCounter {
 
     fn count_noting_tie(&self, source: Source, waiting: Option<&mut Option<WaitingTie>>) -> Result<FileCount> {
         let source = self.settle_doubts_without_notes(source)?;
+        // Only now is it known which columns have marks. A voter chooses one list, however many seats there are.
+        let single_marks = if self.file.apportions() { Ok(()) } else { source.check_single_marks(&self.rules) };
+        let needs_rule_on_marks = single_marks.is_err();
+        if self.file.marks.is_none() {
+            single_marks?;
+        }
+        let mut counted = self.count_settled(source, waiting)?;
+        if needs_rule_on_marks && counted.findings.is_none() {
+            // The report's command would be refused without the file of rules.
+            counted.explained.arguments.clone_from(&self.arguments);
+        }
+        Ok(counted)
+    }
+
+    /// Counts a file that has no doubts left.
+    fn count_settled(&self, source: Source, waiting: Option<&mut Option<WaitingTie>>) -> Result<FileCount> {
         if self.file.motion && self.rules.method != CountMethodId::Plurality {
             return Err(RulesError::Motion.into());
         }

@@ -12,7 +12,7 @@ impl Source {
     /// # Errors
     /// [`FileCountError`] if the choice changes the winners, or if [it is unknown](BallotFile::with_for) which answer means for.
     pub fn settle_doubts(self, rules: &Rules) -> Result<Self> {
-        self.settle_doubts_by(rules, &|source| source.count(rules))
+        self.settle_doubts_by(rules, &|source| source.settle_doubts(rules)?.count_plainly(rules))
     }
 
     /// Like [`Source::settle_doubts`], for another way to `count`.

@@ -39,6 +39,12 @@ pub enum FileCountError {
     /// Some ballots reject every candidate, and the required majority would ignore them.
     #[error("some ballots say no and never yes; this majority would leave them out as blank, although they are votes against")]
     AgainstAll,
+    /// Some ballots mark several candidates, as there are several seats, and no rule says whether they may.
+    #[error("some ballots mark several candidates for the {seats} seats; plurality allows one mark, so they would be invalid")]
+    SeveralMarks {
+        /// Number of seats.
+        seats: u16,
+    },
     /// RCTab's format cannot show this method's rounds.
     #[error("{0} has no rounds that transfer one candidate's votes at a time")]
     NoRounds(CountMethodId),
@@ -93,6 +99,12 @@ impl FileCountError {
         let remedy = match self {
             Self::Rules(error) => return error.remedy(),
             Self::Motion(error) => return error.advice.to_string(),
+            Self::SeveralMarks { seats } => {
+                return format!(
+                    "give `voting count` a file of rules that says how many marks a ballot may have: `marks = {seats}` for one \
+                     per seat, or `marks = 1` for a single vote; if there is no limit, count by approval"
+                );
+            }
             Self::NoScores { .. } => "choose another method, or give a table with a column per candidate and scores in its cells",
             Self::Doubt { .. } => "name the columns that have candidates, or list the candidates",
             Self::AgainstAll => {

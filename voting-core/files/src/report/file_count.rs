@@ -3,7 +3,7 @@
 use std::ops::Deref;
 
 use serde::Serialize;
-use voting_count::{Amount, BallotBox, Count, CountMethodId, Digest, MajorityBase, Role, Rules, RulesError, Ties};
+use voting_count::{Amount, BallotBox, Ballots, Count, CountMethodId, Digest, MajorityBase, Role, Rules, RulesError, Ties};
 
 use super::contest::contest_of;
 use super::explained::Explained;
@@ -45,7 +45,49 @@ impl Source {
     /// # Errors
     /// [`FileCountError`] if the rules do not fit the file.
     pub fn count(self, rules: &Rules) -> Result<FileCount> {
-        self.settle_doubts(rules)?.count_by(rules, true, |ballots, rules| Ok(ballots.count(rules)?))
+        let source = self.settle_doubts(rules)?;
+        source.check_single_marks(rules)?;
+        source.count_plainly(rules)
+    }
+
+    /// Counts a file that has no doubts left, without bylaws.
+    pub(super) fn count_plainly(self, rules: &Rules) -> Result<FileCount> {
+        self.count_by(rules, true, |ballots, rules| Ok(ballots.count(rules)?))
+    }
+
+    /// Refuses to discard ballots as invalid that would be valid if a voter had a vote for each seat.
+    pub(super) fn check_single_marks(&self, rules: &Rules) -> Result<()> {
+        let seats = rules.seats.or(self.file.seats).unwrap_or(1);
+        let Ballots::Rankings(ballots) = &self.file.ballots else { return Ok(()) };
+        if rules.method != CountMethodId::Plurality || rules.thresholds.is_motion() || seats < 2 {
+            return Ok(());
+        }
+        let withdrawn = self.withdrawn_options(rules);
+        for ballot in ballots {
+            // Plurality reads the first rank that has anybody who stands.
+            for tier in ballot.ranking.tiers().take_while(|tier| !tier.is_overvoted()) {
+                let marks = tier.options().filter(|option| !withdrawn.contains(option)).count();
+                if (2..=usize::from(seats)).contains(&marks) {
+                    return Err(FileCountError::SeveralMarks { seats });
+                }
+                if marks > 0 {
+                    break;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the options that the file or the rules withdraw.
+    pub(super) fn withdrawn_options(&self, rules: &Rules) -> Vec<u16> {
+        let mut options = Vec::new();
+        for (option, name) in (0u16..).zip(&self.file.candidates) {
+            let is_named = rules.withdrawn.iter().any(|withdrawn| withdrawn.to_lowercase() == name.to_lowercase());
+            if is_named || self.file.withdrawn.contains(&option) {
+                options.push(option);
+            }
+        }
+        options
     }
 
     /// Counts a file that has no doubts left. `has_usual_ties` says whether the names of the options may choose the rule for ties.
