@@ -57,6 +57,10 @@ pub(super) fn with_options(advice: &Advice) -> String {
         Advice::ReverseRanks => "if higher numbers are better, say --best highest".into(),
         Advice::LeaveOutBest => "leave --best out".into(),
         Advice::EndAtRepeats => "the later rank is ignored, unless --repeated exhaust ends the ballot there".into(),
+        Advice::WeighByOr(column, other) => format!(
+            "if `{column}` has each voter's number of votes, say --weight-column '{column}' --weighted; otherwise {}",
+            with_options(other)
+        ),
         other => other.to_string(),
     }
 }
@@ -71,6 +75,10 @@ impl From<FileCountError> for CliError {
             FileCountError::Doubt { .. } => {
                 "name the columns that have candidates with --candidate-columns, or the candidates with --candidates".into()
             }
+            FileCountError::SeveralMarks { seats } => format!(
+                "say how many marks a ballot may have, in a file for --rules: `marks = {seats}` for one per seat, or `marks = 1` \
+                 for a single vote; if there is no limit, say --method approval"
+            ),
             FileCountError::Motion(ref error) => with_options(&error.advice),
             FileCountError::NoRounds(_) | FileCountError::Overruled => "choose another --output, such as json".into(),
             FileCountError::OpenTie { places: 1, .. } | FileCountError::WhoGivesWay { .. } => {

@@ -3,12 +3,12 @@
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
-use voting_ballot_files::ballots::{Advice, BallotFile, Ballots, Format, ReadError, ReadOptions, Reason, Setting};
-use voting_ballot_files::workbooks::{Value, ods, xlsx};
-use voting_ballot_files::{FileCount, FileCountError, Source};
+use voting_ballot_files::ballots::{Advice, BallotFile, Ballots, Format, Meanings, ReadError, ReadOptions, Reason, Setting};
+use voting_ballot_files::workbooks::{Value, ods, packed, xlsx};
+use voting_ballot_files::{FileCount, FileCountError, OpenError, Source};
 use voting_count::{CountMethodId, Digest, Rules};
 
-use crate::support::{by, names, notes, read_with};
+use crate::support::{by, counter, names, notes, read_with};
 
 use CountMethodId::{Approval, Dhondt, InstantRunoff, Plurality, Schulze, Score};
 
@@ -339,4 +339,93 @@ fn endless_rows_and_crowds_are_refused_at_once() {
     assert_eq!(refused(&format!("rank1\n{names}"), &by(Plurality)).reason, Reason::TooLarge);
     assert_eq!(refused(&"a,".repeat(20_000), &by(InstantRunoff)).reason, Reason::TooLarge);
     assert_eq!(refused("", &by(InstantRunoff)).reason, Reason::Unknown);
+}
+
+/// Builds a workbook from lines of text. A row that begins with `(` is hidden, and a cell that begins with `~` is struck through.
+fn formatted(text: &str) -> Vec<u8> {
+    let mut rows = Vec::new();
+    for (number, line) in (1..).zip(text.lines()) {
+        rows.push(format!(r#"<row r="{number}" hidden="{}">"#, line.starts_with('(')));
+        for (column, cell) in ('A'..='Z').zip(line.trim_start_matches('(').split(',')) {
+            let look = if cell.starts_with('~') { "<rPr><strike/></rPr>" } else { "" };
+            let cell = cell.trim_start_matches('~');
+            rows.push(format!(r#"<c r="{column}{number}" t="inlineStr"><is><r>{look}<t>{cell}</t></r></is></c>"#));
+        }
+        rows.push("</row>".to_owned());
+    }
+    let link = |kind: &str, target: &str| {
+        let kind = format!("http://schemas.openxmlformats.org/officeDocument/2006/relationships/{kind}");
+        format!(r#"<Relationships><Relationship Id="rId1" Type="{kind}" Target="{target}"/></Relationships>"#)
+    };
+    let book = r#"<workbook xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships"><sheets><sheet name="Votes" sheetId="1" r:id="rId1"/></sheets></workbook>"#;
+    packed(&[
+        ("[Content_Types].xml", "<Types/>".to_owned()),
+        ("_rels/.rels", link("officeDocument", "xl/workbook.xml")),
+        ("xl/workbook.xml", book.to_owned()),
+        ("xl/_rels/workbook.xml.rels", link("worksheet", "worksheets/sheet1.xml")),
+        ("xl/worksheets/sheet1.xml", format!("<worksheet><sheetData>{}</sheetData></worksheet>", rows.concat())),
+    ])
+}
+
+fn read_formatted(rules: &str, text: &str) -> Result<BallotFile, ReadError> {
+    match counter(rules).read("votes.xlsx", formatted(text).as_slice(), &ReadOptions::default(), &Meanings::default()) {
+        Ok(source) => Ok(source.file),
+        Err(OpenError::Content { error, .. }) => Err(*error),
+        Err(error) => panic!("{error}"),
+    }
+}
+
+#[test]
+fn votes_that_are_struck_through_are_refused() {
+    let lists = "method = 'dhondt'\nseats = 2";
+    for (rules, text, rows) in [
+        ("", "Voter,Vote\na,Ada\nb,Ada\nc,Bob\n~d,~Bob\n~e,~Bob", "rows 5 and 6"),
+        ("", "Voter,Vote\na,Ada\nb,Ada\nc,~Bob", "row 4"),
+        ("", "Voter,Vote\na,Ada\nb,Ada\n~c,Bob", "row 4"),
+        ("", "Ada,~Bob\nx,\n,x\n,x", "row 1"),
+        ("", "candidate,votes\nAda,10\nBob,~12", "row 3"),
+        (lists, "list,candidate,votes\nRed,Ada,10\n~Red,~Bob,~30\nBlue,Cyd,25", "row 3"),
+        (lists, "list,candidate,votes\nRed,Ada,10\nRed,~Bob,30\nBlue,Cyd,25", "row 3"),
+    ] {
+        let error = read_formatted(rules, text).unwrap_err();
+        assert_eq!(error.what, format!("text is struck through in {rows}, but would still be counted"), "{text}");
+        assert_eq!(error.advice.to_string(), "delete what must not count, or remove the strike-through");
+    }
+    let file = read_formatted("", "Voter,Vote,Comment\na,Ada,~late\nb,Ada\nc,Bob").unwrap();
+    assert!(notes(&file).contains("text beside the votes is struck through in row 2; the votes are counted"));
+}
+
+#[test]
+fn hidden_rows_are_counted_and_named() {
+    let file = read_formatted("", "Voter,Vote\na,Ada\nb,Ada\nc,Bob\n(d,Bob\n(e,Bob").unwrap();
+    assert!(notes(&file).contains("hidden rows are counted like any other: rows 5 and 6"), "{}", notes(&file));
+    assert_eq!(counted(file, Plurality).unwrap().elected(), ["Bob"]);
+    let file = read_formatted("method = 'dhondt'", "list,candidate,votes\nRed,Ada,10\n(Red,Bob,30\nBlue,Cyd,25").unwrap();
+    assert!(notes(&file).contains("hidden rows are counted like any other: row 3"), "{}", notes(&file));
+    assert!(!notes(&read_formatted("", "Voter,Vote\na,Ada\nb,Ada").unwrap()).contains("hidden"));
+}
+
+#[test]
+fn numbers_beside_the_votes_may_be_weights() {
+    for (few, many) in [("Yes", "No"), ("Ada", "Bob")] {
+        let text = format!("Owner,Shares,Vote\na,10,{few}\nb,10,{few}\nc,70,{many}\n");
+        let Advice::WeighByOr(column, _) = refused(&text, &by(Plurality)).advice else { panic!("{text}") };
+        assert_eq!(column, "Shares");
+        // In so few rows, `Owner` could be a second question.
+        let contest = (few == "Yes").then(|| "Vote".to_owned());
+        let reading = ReadOptions { weight_column: Some(column), contest, ..by(Plurality) };
+        let source = Source::from_reader("ballots", text.as_bytes(), &reading).unwrap();
+        assert_eq!(source.count(&Rules { is_weighted: true, ..Rules::of(Plurality) }).unwrap().elected(), [many]);
+    }
+}
+
+#[test]
+fn rows_of_polling_stations_may_be_totals() {
+    let error = refused("station,Ada,Bob\nNorth,10,4\nSouth,2,9\n", &by(Plurality));
+    assert!(error.what.starts_with("each row may have the totals of one `station`"), "{error}");
+    assert!(error.what.contains("a column called `votes`"), "{error}");
+    let advised = "station,candidate,votes\nNorth,Ada,10\nNorth,Bob,4\nSouth,Ada,2\nSouth,Bob,9\n";
+    assert_eq!(elected(advised, Plurality), ["Bob"]);
+    assert!(!refused("Ada,Bob\n10,4\n2,9\n", &by(Plurality)).what.contains("totals"));
+    assert_eq!(elected("station,Ada,Bob\nNorth,1,2\nSouth,1,2\n", Plurality), ["Ada"]);
 }

@@ -67,6 +67,8 @@ pub enum Advice {
     LeaveOutBest,
     /// End ballots where they rank a candidate twice, if the rules say so.
     EndAtRepeats,
+    /// Name this column as the voters' weights if it has them, or else follow the other advice. It is given by heading or number.
+    WeighByOr(String, Box<Self>),
 }
 
 impl fmt::Display for Advice {
@@ -102,6 +104,9 @@ impl fmt::Display for Advice {
             Self::ReverseRanks => f.write_str("if higher numbers are better, say that the highest is the best"),
             Self::LeaveOutBest => f.write_str("do not say which number is the best"),
             Self::EndAtRepeats => f.write_str("the later rank is ignored, unless the rules end the ballot there"),
+            Self::WeighByOr(column, other) => {
+                write!(f, "if `{column}` has each voter's number of votes, name it as the column of weights; otherwise {other}")
+            }
         }
     }
 }

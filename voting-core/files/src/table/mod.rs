@@ -27,7 +27,7 @@ use thiserror::Error;
 pub(crate) use decode::{EncodingDetector, XML};
 pub use sheets::Sheet;
 pub(crate) use stream::{RowError, Rows, separator, stated_separator};
-pub(crate) use workbook::hidden_sheets;
+pub(crate) use workbook::{formatted_sheet, hidden_sheets};
 
 /// Maximum uncompressed size of a workbook: ample for 100,000 rows with dozens of columns.
 pub const MAX_UNPACKED_BYTES: u64 = 256 * 1024 * 1024;

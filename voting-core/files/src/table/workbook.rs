@@ -65,6 +65,13 @@ pub(crate) fn hidden_sheets(bytes: &[u8]) -> Vec<String> {
     names.into_iter().filter(|(_, is_hidden)| *is_hidden).map(|(name, _)| name).collect()
 }
 
+/// Reads one sheet with its formatting. Returns `None` if that cannot be read.
+pub(crate) fn formatted_sheet(bytes: &[u8], name: &str) -> Option<Table> {
+    let mut book = Book::open(bytes, kind(bytes)?).ok()?;
+    let looks = book.formatting(bytes).ok()?.of(name).ok()??;
+    book.read(name, Some(looks)).ok()
+}
+
 type File<'a> = Cursor<&'a [u8]>;
 
 /// An open workbook.

@@ -2,9 +2,11 @@
 
 use super::vocabulary::folded;
 use crate::ballots::{Advice, Note, ReadError, Reason, Setting};
+use crate::blt::clip;
 
 /// In fewer rows, a shared first place is a coincidence.
 const MIN_ROWS_OF_EVIDENCE: u64 = 5;
+const GIVE_TOTALS: &str = "put the names in one column, and their totals in a column called `votes`";
 
 /// What the rows suggest about the direction of their numbers.
 #[derive(Debug, Default)]
@@ -37,8 +39,8 @@ impl Direction {
         self.unlike_ranks > 1 && self.unlike_ranks * 2 > self.rows
     }
 
-    /// Refuses numbers that mostly do not look like ranks from 1.
-    pub(super) fn check(&self, look_like_scores: bool) -> Result<(), ReadError> {
+    /// Refuses numbers that mostly do not look like ranks from 1. `station` is the heading of a column of polling stations.
+    pub(super) fn check(&self, look_like_scores: bool, station: Option<&str>) -> Result<(), ReadError> {
         let Self { rows, lumped_low, unlike_ranks, .. } = *self;
         let evidence = if lumped_low >= MIN_ROWS_OF_EVIDENCE && lumped_low * 2 > rows {
             self.lumping()
@@ -47,7 +49,13 @@ impl Direction {
         } else {
             return Ok(());
         };
-        let what = format!("which number is the best? Usually 1 is read as best, but {evidence}");
+        let mut what = format!("which number is the best? Usually 1 is read as best, but {evidence}");
+        if let Some(station) = station.filter(|_| look_like_scores) {
+            // Either answer would give each station one vote.
+            let station = clip(station);
+            what =
+                format!("each row may have the totals of one `{station}`; if so, {GIVE_TOTALS}. If each row is a ballot, {what}");
+        }
         Err(ReadError::ambiguous(Setting::Best, what, Advice::SayWhichIsBest))
     }
 
@@ -85,7 +93,7 @@ pub(super) fn suggests_highest(heading: &str) -> bool {
 /// The error for numbers that seem to count the votes for each column.
 pub(super) fn totals_in_rows() -> ReadError {
     let what = "the numbers look like totals, not like ballots";
-    ReadError::new(Reason::Wrong, what, "put the names in one column, and their totals in a column called `votes`")
+    ReadError::new(Reason::Wrong, what, GIVE_TOTALS)
 }
 
 /// Turns (number, candidate) pairs in which higher is better into consecutive ranks from 1.

@@ -12,6 +12,7 @@ use super::super::irregular::{REDACTED, is_redacted};
 use super::cells::{Mark, mark};
 use super::direction::{reverse, suggests_highest, totals_in_rows};
 use super::head;
+use super::people::names_a_station;
 use super::plan::Column;
 use super::survey::Cells;
 use super::{Row, Rows};
@@ -147,7 +148,8 @@ fn reading(
                 let what = format!("which number is the best? Usually 1 is read as best, but a heading says `{}`", clip(heading));
                 return Err(ReadError::ambiguous(Setting::Best, what, Advice::SayWhichIsBest));
             }
-            survey.direction.check(survey.look_like_scores(options))?;
+            let station = rows.plan.headings.iter().map(String::as_str).find(|heading| names_a_station(heading));
+            survey.direction.check(survey.look_like_scores(options), station)?;
             Ok(Some(survey.direction.note()))
         }
     }

@@ -511,7 +511,19 @@ impl Table<'_> {
             return Ok(());
         }
         let what = format!("`{name}` could be the only candidate, or a question whose answers are in the cells below");
-        Err(ReadError::ambiguous(Setting::RankColumns, what, Advice::CandidatesOrRanks(self.labels(&[only]))))
+        let mut advice = Advice::CandidatesOrRanks(self.labels(&[only]));
+        if self.open_columns().any(|column| self.stats(column).has_texts()) {
+            advice = self.offer_weights(only, advice);
+        }
+        Err(ReadError::ambiguous(Setting::RankColumns, what, advice))
+    }
+
+    /// Adds to some advice that a column of numbers may have the voters' weights, unless the user has named those.
+    fn offer_weights(&self, column: usize, advice: Advice) -> Advice {
+        if self.options.weight_column.is_some() || self.stats(column).most < 2 {
+            return advice;
+        }
+        Advice::WeighByOr(self.labels(&[column]).concat(), Box::new(advice))
     }
 
     /// Returns the length of a question that prefixes every heading: `Rank the candidates - Ada`.

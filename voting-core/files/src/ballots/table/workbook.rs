@@ -1,13 +1,15 @@
 //! Chooses the sheet of a workbook that has the ballots, and names the others.
 
+use voting_count::text::join_with_and;
+
 use super::notes::is_only_notes;
-use super::plan::Layout;
+use super::plan::{Layout, Plan};
 use super::sheet::Sheet;
-use super::vocabulary::folded;
-use super::{plan_for, read};
+use super::vocabulary::{Heading, folded};
+use super::{MAX_ITEMS_IN_NOTE, plan_for, read};
 use crate::ballots::input::decode_error;
 use crate::ballots::{Advice, BallotFile, Meanings, Note, ReadError, ReadOptions, Reason, Setting, listed};
-use crate::table::{Table, hidden_sheets};
+use crate::table::{Table, formatted_sheet, hidden_sheets};
 
 /// Reads the sheet of a workbook that has ballots.
 pub(in crate::ballots) fn read_workbook(bytes: &[u8], options: &ReadOptions, meanings: &Meanings) -> Result<BallotFile, ReadError> {
@@ -17,8 +19,69 @@ pub(in crate::ballots) fn read_workbook(bytes: &[u8], options: &ReadOptions, mea
     Ok(BallotFile { is_workbook: true, ..file })
 }
 
-/// Returns the sheet that the user has named, or else the only one that may have ballots, and notes on the others.
+/// Returns the sheet to count, and notes on its formatting and on the other sheets.
 pub(crate) fn choose_sheet(bytes: &[u8], options: &ReadOptions, meanings: &Meanings) -> Result<(Table, Vec<Note>), ReadError> {
+    let (name, table, mut notes) = find_sheet(bytes, options, meanings)?;
+    // The votes come from the plain reading, because a number's format may round it or add letters.
+    if let Some(formatted) = formatted_sheet(bytes, &name) {
+        let plan = plan_for(&mut Sheet::Workbook(&table), options, meanings).ok();
+        notes.extend(check_formatting(&formatted, plan.as_ref()).map_err(ReadError::in_workbook)?);
+    } else {
+        notes.push(Note("the formatting cannot be read, so any hidden or struck-through rows are counted".to_owned()));
+    }
+    Ok((table, notes))
+}
+
+/// Refuses votes that are struck through, and names hidden rows. A filter hides rows too, so that does not cancel them.
+fn check_formatting(table: &Table, plan: Option<&Plan>) -> Result<Vec<Note>, ReadError> {
+    let head_line = plan.map_or(0, |plan| plan.head_line);
+    let mut struck = Vec::new();
+    let mut struck_aside = Vec::new();
+    let mut hidden = Vec::new();
+    for row in table.rows().filter(|row| row.line() >= head_line) {
+        let columns: Vec<usize> = (0..row.len()).filter(|column| row.is_struck(*column)).collect();
+        if columns.iter().any(|column| plan.is_none_or(|plan| is_part_of_a_vote(plan, *column))) {
+            struck.push(row.line());
+        } else if !columns.is_empty() {
+            struck_aside.push(row.line());
+        }
+        if row.is_hidden() && row.line() > head_line {
+            hidden.push(row.line());
+        }
+    }
+    if let Some(first) = struck.first() {
+        let what = format!("text is struck through in {}, but would still be counted", rows(&struck));
+        return Err(ReadError::new(Reason::Wrong, what, "delete what must not count, or remove the strike-through").at(*first));
+    }
+    let mut notes = Vec::new();
+    if !struck_aside.is_empty() {
+        notes.push(Note(format!("text beside the votes is struck through in {}; the votes are counted", rows(&struck_aside))));
+    }
+    if !hidden.is_empty() {
+        notes.push(Note(format!("hidden rows are counted like any other: {}", rows(&hidden))));
+    }
+    Ok(notes)
+}
+
+/// Whether a column says who votes, for whom, or how often.
+fn is_part_of_a_vote(plan: &Plan, column: usize) -> bool {
+    // Where lists are counted, the plan does not use the column of their people.
+    let has_candidates = plan.headings.get(column).is_some_and(|heading| Heading::of(heading) == Heading::CandidateOfLine);
+    has_candidates || plan.layout.uses(column) || plan.weight == Some(column) || plan.voters.contains(&column)
+}
+
+/// Names the first few rows for a message.
+fn rows(lines: &[u64]) -> String {
+    let mut shown: Vec<String> = lines.iter().take(MAX_ITEMS_IN_NOTE).map(u64::to_string).collect();
+    if lines.len() > MAX_ITEMS_IN_NOTE {
+        shown.push(format!("{} more", lines.len() - MAX_ITEMS_IN_NOTE));
+    }
+    let noun = if lines.len() == 1 { "row" } else { "rows" };
+    format!("{noun} {}", join_with_and(&shown))
+}
+
+/// Returns the sheet that the user has named, or else the only one that may have ballots, with its name and notes on the others.
+fn find_sheet(bytes: &[u8], options: &ReadOptions, meanings: &Meanings) -> Result<(String, Table, Vec<Note>), ReadError> {
     let (mut names, mut tables): (Vec<String>, Vec<Table>) = Table::sheets(bytes).map_err(decode_error)?.into_iter().unzip();
     let mut notes = Vec::new();
     let hidden = hidden_sheets(bytes);
@@ -38,12 +101,13 @@ pub(crate) fn choose_sheet(bytes: &[u8], options: &ReadOptions, meanings: &Meani
         if !names.is_empty() {
             notes.push(Note(format!("the sheet `{name}` is read, and the others are left out: {}", listed(&names))));
         }
-        return Ok((tables.swap_remove(at), notes));
+        return Ok((name, tables.swap_remove(at), notes));
     }
     if tables.len() < 2 {
         let empty =
             || ReadError::new(Reason::Unknown, "the workbook has no sheet with any text", "check that it is the right file");
-        return Ok((tables.pop().ok_or_else(empty)?, notes));
+        let (name, table) = names.pop().zip(tables.pop()).ok_or_else(empty)?;
+        return Ok((name, table, notes));
     }
     let readable: Vec<bool> = tables.iter().map(|table| is_readable(table, options, meanings)).collect();
     // If none can be read, the one that is most likely to have the ballots gives the refusal.
@@ -62,7 +126,7 @@ pub(crate) fn choose_sheet(bytes: &[u8], options: &ReadOptions, meanings: &Meani
     }
     let name = names.remove(at);
     notes.push(Note(format!("the sheet `{name}` is read; the others look like notes, and are left out: {}", listed(&names))));
-    Ok((tables.swap_remove(at), notes))
+    Ok((name, tables.swap_remove(at), notes))
 }
 
 /// Returns the sheet with exactly this name, or else those with a similar one, or else that with this number.

@@ -65,7 +65,7 @@ impl Table<'_> {
     }
 
     /// The columns whose headings do not rule out votes.
-    fn open_columns(&self) -> impl Iterator<Item = usize> + '_ {
+    pub(super) fn open_columns(&self) -> impl Iterator<Item = usize> + '_ {
         let is_open = |kind: &Heading| matches!(kind, Heading::Other | Heading::BareNumber(_) | Heading::CandidateOfLine);
         self.kinds.iter().enumerate().filter(move |(_, kind)| is_open(kind)).map(|(column, _)| column)
     }
@@ -102,13 +102,15 @@ impl Table<'_> {
         }
         let (stats, name) = (self.stats(column), self.name(column));
         let others = || self.open_columns().filter(|other| *other != column && !self.name(*other).is_empty());
-        let ask = |what: String| {
-            let error = ReadError::ambiguous(Setting::CandidateColumns, what, Advice::NameColumns(self.head.names.clone()));
-            Err(error.at(self.head.line))
-        };
+        let name_columns = Advice::NameColumns(self.head.names.clone());
+        let ask = |what: String, advice| Err(ReadError::ambiguous(Setting::CandidateColumns, what, advice).at(self.head.line));
         if let Some(other) = others().find(|other| self.stats(*other).digits > 0 && self.stats(*other).has_numbers()) {
+            let advice = self.offer_weights(other, name_columns);
             let other = self.name(other);
-            return ask(format!("`{name}` has answers in words and `{other}` has numbers, so it is not clear which are the votes"));
+            return ask(
+                format!("`{name}` has answers in words and `{other}` has numbers, so it is not clear which are the votes"),
+                advice,
+            );
         }
         if others().any(|other| self.stats(other).has_numbers()) {
             return Ok(false);
@@ -119,7 +121,7 @@ impl Table<'_> {
         match is_sure || !others().any(is_empty) {
             true => Ok(true),
             false if self.takes_several_marks() => Ok(false),
-            false => ask(format!("`{name}` could be a question or a candidate")),
+            false => ask(format!("`{name}` could be a question or a candidate"), name_columns),
         }
     }
 
