@@ -164,3 +164,11 @@ it('tells a proxy in an ordinary election', async () => {
   await sees('The vote that you cast on behalf of BOB was lost');
   await find('radio', 'Ada');
 });
+
+it('warns the organiser of a secret election against a second count', async () => {
+  const id = await openElection('Counted before', { secrecy: 'secret' }, ROLL);
+  restore([id]);
+  await signIn('admin');
+  await visit(`/app/admin/${id}`);
+  await sees(/Comparing two results can reveal how people voted/);
+});
