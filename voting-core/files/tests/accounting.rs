@@ -707,3 +707,75 @@ fn somebody_who_ties_with_the_row_above_is_not_dropped_as_its_total() {
 fn a_first_row_with_a_number_is_not_skipped_as_a_row_of_units() {
     refused("", "id,candidate,votes\n17,Ada,proxy\n18,Bob,3\n19,Cy,1\n", "proxy");
 }
+
+#[test]
+fn a_person_without_a_list_loses_no_votes() {
+    let rows = "Red,Ada,10\n,Bob,30\nBlue,Cyd,25\n,Dan,2\n";
+    let lists = ReadOptions { candidates: vec!["Red".to_owned(), "Blue".to_owned()], ..ReadOptions::default() };
+    for head in ["list,candidate,votes", "list,surname,votes"] {
+        let table = format!("{head}\n{rows}");
+        for rules in [LISTS, PEOPLE] {
+            refused(rules, &table, "line 3: `Bob` has votes, but no list");
+        }
+        assert!(read(&mut counter(LISTS), &table, &lists).is_err_and(|error| error.contains("`Bob` has votes, but no list")));
+    }
+    refused(LISTS, &format!("list,candidate,votes\nPink,,4\n{rows}"), "`Bob` has votes, but no list");
+    refused(LISTS, "list,candidate,votes\n1,Ada,10\n,Bob,30\n2,Cyd,25\n", "`Bob` has votes, but no list");
+    let alone = "list,candidate,votes\nRed,Ada,10\nRed,,30\nBlue,Cyd,25\n,Blank,3\n";
+    check("method = 'dhondt'", alone, "Red", "the people on the lists are not named");
+}
+
+#[test]
+fn a_repeated_name_is_added_up_only_if_a_column_explains_it() {
+    for table in [
+        "candidate,votes\nAda,10\nBob,8\nBob,8\nCyd,3\n",
+        "candidate,votes\nAda,10\nBob,8\nBOB,7\nCyd,3\n",
+        "id,candidate,votes\n1,Ada,10\n2,Bob,8\n3,Bob,8\n4,Cyd,3\n",
+        "candidate,party,votes\nAda,Red,10\nBob,Red,8\nBob,Blue,7\n",
+        "station,candidate,votes\nNorth,Ada,10\nNorth,Bob,8\nNorth,Bob,8\nSouth,Ada,3\n",
+    ] {
+        refused("", table, "already has a row");
+    }
+    refused(LISTS, "list,votes\nRed,10\nBlue,8\nBlue,8\n", "line 4: `Blue` already has a row");
+    check("method = 'dhondt'", "list,votes\nRed,10\nBlue,8\nRed,1\nBlue,7\n", "Blue", "are added up");
+    check("", "district,candidate,votes\nNorth,Ada,10\nNorth,Bob,8\nSouth,Bob,8\n", "Bob", "not read: district");
+    check("", "station,candidate,votes\nNorth,Ada,10\n,Bob,8\nSouth,Ada,1\n,Bob,8\n", "Bob", "not read: station");
+    check("", "candidate,votes\nAda,10\nBob,8\ncandidate,votes\nAda,1\nBob,8\n", "Bob", "not ballots: line 4");
+    for head in ["vote,count", "option,count", "candidate,weight"] {
+        assert_eq!(winners("", &format!("{head}\nAda,10\nBob,8\nBob,8\nCyd,3\n")).as_deref(), Some("Bob"), "{head}");
+    }
+}
+
+#[test]
+fn offices_and_rounds_are_never_added_up() {
+    let offices = "office,candidate,votes\nChair,Ada,10\nChair,Bob,8\nTreasurer,Bob,7\nTreasurer,Cyd,11\n";
+    refused("", offices, "line 4: the column `office` has both `Chair` and `Treasurer`");
+    refused("", "round,candidate,votes\n1,Ada,10\n1,Bob,6\n1,Cyd,5\n2,Ada,10\n2,Bob,11\n", "`round` has both `1` and `2`");
+    for heading in ["contest", "office"] {
+        let ballots = format!("{heading},voter,vote\nChair,a,Ada\nChair,b,Ada\nTreasurer,a,Bob\nTreasurer,b,Bob\n");
+        refused("", &ballots, "has both `Chair` and `Treasurer`");
+    }
+    for rules in [LISTS, PEOPLE] {
+        let people = "round,list,candidate,votes\n1,Red,Ada,10\n1,Blue,Bob,6\n2,Red,Ada,3\n2,Blue,Bob,11\n";
+        refused(rules, people, "`round` has both `1` and `2`");
+    }
+    check("", "office,candidate,votes\nChair,Ada,10\nChair,Bob,8\nTotal,,18\n", "Ada", "not read: office");
+    check("", "district,candidate,votes\n1,Ada,10\n1,Bob,6\n2,Ada,3\n2,Bob,11\n", "Bob", "not read: district");
+    refused("", "question,answer,votes\nBudget,Yes,10\nBudget,No,6\nFees,Yes,3\nFees,No,11\n", "question");
+    check("", "voter,office,vote\na,Leeds,Ada\nb,York,Bob\nc,York,Ada\n", "Ada", "not read: voter, office");
+}
+
+#[test]
+fn no_figure_about_the_vote_is_elected() {
+    let table = |label: &str| format!("candidate,votes\nAda,10\nBob,8\n{label},32\n");
+    for label in ["Did not vote", "Nichtwähler", "Quorum", "Ballots issued", "Non-votants", "Ausentes"] {
+        check("", &table(label), "Ada", "not ballots: line 4");
+        assert_eq!(with_candidates("", &table(label), &["Ada", "Bob", label]), label);
+    }
+    for label in ["Others", "Sonstige", "Majority", "Majorité absolue"] {
+        refused("", &table(label), &format!("line 4: `{label}` could be a name"));
+        assert_eq!(with_candidates("", &table(label), &["Ada", "Bob"]), "Ada");
+        assert_eq!(with_candidates("", &table(label), &["Ada", "Bob", label]), label);
+    }
+    refused(LISTS, "list,candidate,votes\nRed,Ada,10\nBlue,Bob,8\nOthers,,32\n", "`Others` could be a name");
+}

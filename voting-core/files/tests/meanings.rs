@@ -1,6 +1,6 @@
 //! What words and numbers are taken to mean: the reading is printed, and an ambiguous one is refused.
 
-use voting_ballot_files::ballots::{Advice, Best, Meanings, Reason, Repeated, Setting};
+use voting_ballot_files::ballots::{Advice, Ballots, Best, Meanings, Reason, Repeated, Setting};
 use voting_ballot_files::report::command_for;
 use voting_ballot_files::{FileCount, FileCountError, OpenError, ReadError, ReadOptions, Source};
 use voting_count::CountMethodId::{self, Approval, Dhondt, InstantRunoff, Plurality, SainteLague, Schulze, Score};
@@ -382,4 +382,22 @@ fn a_heading_can_cast_doubt_on_the_best_number() {
     for headings in ["Ada (1 = best),Bob (1 = best)", "Best film [Ada],Best film [Bob]", "Five Stars,Greens"] {
         assert!(read_with(&format!("{headings}\n2,1\n2,1\n1,2\n"), &by(Schulze), None).is_ok(), "{headings}");
     }
+}
+
+#[test]
+fn those_who_are_absent_have_cast_no_ballot() {
+    let ballots = |text: &str, listed: &[&str]| {
+        let source = read_with(text, &ReadOptions { candidates: names(listed), ..by(Plurality) }, None).unwrap();
+        let Ballots::Rankings(ballots) = &source.file.ballots else { panic!("{text}") };
+        ballots.iter().map(|ballot| ballot.count).sum::<u64>()
+    };
+    for word in ["Absent", "Not voting", "Abwesend"] {
+        let totals = format!("answer,votes\nYes,20\nNo,10\n{word},70\n");
+        assert_eq!(figures(&read(&totals, Plurality).count(&motion()).unwrap()), "Yes 20, No 10");
+        assert_eq!([ballots(&totals, &[]), ballots(&totals, &["Yes", "No"])], [30, 30], "{word}");
+        let roll_call = format!("member,vote\nAnn,Yes\nBen,{word}\nCy,No\nDi,Abstain\n");
+        assert_eq!(ballots(&roll_call, &["Yes", "No"]), 3, "{word}");
+    }
+    // Unlike them, those who chose somebody else have voted.
+    assert_eq!(ballots("candidate,votes\nAda,10\nBob,8\nOthers,12\nMajority,2\n", &["Ada", "Bob"]), 30);
 }

@@ -24,6 +24,8 @@ pub struct ReadError {
     /// For an ambiguous file, the values that resolve it: names of columns, sheets or contests.
     pub choices: Vec<String>,
     pub(super) is_in_workbook: bool,
+    /// Whether no other reading of the file may be tried.
+    pub(crate) is_final: bool,
 }
 
 /// The kind of a [`ReadError`].
@@ -54,6 +56,7 @@ impl ReadError {
             advice: advice.into(),
             choices: Vec::new(),
             is_in_workbook: false,
+            is_final: false,
         }
     }
 
@@ -94,6 +97,10 @@ impl ReadError {
     #[must_use]
     pub fn describe_format(&self) -> Option<String> {
         self.format.map(|format| describe(format, self.is_in_workbook))
+    }
+
+    pub(super) fn into_final(self) -> Self {
+        Self { is_final: true, ..self }
     }
 
     pub(super) fn in_workbook(self) -> Self {

@@ -5,10 +5,11 @@
 //!                                       (first rows)           (first reading)              (second reading)
 //! ```
 //!
-//! The file is read twice, a table of totals three times, and of its rows only distinct ballots stay in memory.
+//! The file is read twice, a table of totals more often, and of its rows only distinct ballots stay in memory.
 
 mod account;
 mod cells;
+mod contests;
 mod direction;
 mod head;
 mod lines;
@@ -18,6 +19,7 @@ mod notes;
 #[cfg_attr(not(feature = "reports"), allow(dead_code, reason = "rules need only its headings"))]
 pub(crate) mod people;
 mod plan;
+mod repeats;
 mod results;
 mod sheet;
 mod signs;
@@ -72,7 +74,9 @@ fn plan_for(sheet: &mut Sheet<'_, '_>, options: &ReadOptions, meanings: &Meaning
 fn read_by(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions, meanings: &Meanings) -> Result<BallotFile, ReadError> {
     let mut account = Account::new(plan.headings.iter().map(String::as_str)).with_candidates(&options.candidates);
     account.use_columns(|column, _| plan.layout.uses(column) || plan.weight == Some(column));
+    contests::check(sheet, plan)?;
     results::check(sheet, plan, options, &mut account)?;
+    results::skip_absent_voters(sheet, plan, options, &mut account)?;
     let survey = Survey::of(sheet, plan, options, &mut account)?;
     let duplicates = vec![HashMap::new(); plan.voters.len()];
     let mut ballots = Rows { sheet, plan, survey: &survey, account: &mut account, duplicates };

@@ -11,13 +11,14 @@ use voting_count::bylaws::Labelled;
 use voting_count::ranking::{Ranking, RankingWriter};
 
 pub(crate) use self::headings::{MAX_TITLE_ROWS, by_position, list_column, name_columns, names_a_person, note_on_order};
-pub(super) use self::headings::{are_parts_of_a_name, describes_a_person, names_a_list, names_a_station};
+pub(super) use self::headings::{are_parts_of_a_name, describes_a_person, names_a_family, names_a_list, names_a_station};
 use self::headings::{counts_people, identity_column, position_column};
 use self::left_out::LeftOut;
 use self::roster::{Person, Roster};
 use super::super::names::Names;
 use super::super::words::{NonVote, non_vote};
 use super::account::Account;
+use super::contests::{Contests, names_a_contest};
 use super::plan::find_column;
 use super::sheet::is_fence;
 use super::subtotals::{Entry, Subtotals, is_summary};
@@ -86,6 +87,8 @@ impl<'a> Columns<'a> {
         let rows = self.rows_below_headings(&mut account);
         let votes = self.votes_column(&rows, options.weight_column.as_deref(), &mut account)?;
         let rows = self.without_subtotals(rows, votes, has_listed, &mut account)?;
+        self.check_lists(&rows, votes)?;
+        self.demand_one_contest(&rows, &mut account);
         let mut notes = Vec::new();
         let mut ballots = Vec::new();
         let mut named = Vec::new();
@@ -129,6 +132,33 @@ impl<'a> Columns<'a> {
         let file = BallotFile::new(Format::CsvListTotals, candidates, Ballots::Rankings(ballots), rows.len() as u64);
         let file = BallotFile { notes, is_workbook: !self.table.is_text(), ..file };
         Ok(People { file, people, rows: order.iter().map(|at| first_rows[*at]).collect(), taken, account })
+    }
+
+    /// Refuses a person who has votes but no list. Counting the lists alone would lose those votes, so the refusal is final.
+    fn check_lists(&self, rows: &[Row<'a>], votes: usize) -> Result<(), ReadError> {
+        if rows.iter().all(|row| row.cell(self.list).is_empty()) {
+            return Ok(()); // everybody stands alone
+        }
+        for row in rows.iter().filter(|row| row.cell(self.list).is_empty()) {
+            let name = self.name(*row);
+            if is_on_no_list(&name, "", totals::votes(row.cell(votes))) {
+                return Err(without_a_list(row.line(), &name).into_final());
+            }
+        }
+        Ok(())
+    }
+
+    /// A column such as `office` may have several values only if a rule uses it as a label.
+    fn demand_one_contest(&self, rows: &[Row<'a>], account: &mut Account) {
+        for (column, heading) in self.head.cells().enumerate().filter(|(_, heading)| names_a_contest(heading)) {
+            let mut contests = Contests::default();
+            for row in rows {
+                contests.add(row.cell(column), row.line());
+            }
+            if let Some(refusal) = contests.refusal(heading) {
+                account.demand_use(column, refusal);
+            }
+        }
     }
 
     fn rows_below_headings(&self, account: &mut Account) -> Vec<Row<'a>> {
@@ -251,6 +281,19 @@ impl<'a> Columns<'a> {
 pub(crate) fn has_label(people: &[Labelled], heading: &str) -> bool {
     let heading = folded(heading);
     people.iter().flat_map(|person| person.labels.keys()).any(|label| folded(label) == heading)
+}
+
+/// Whether a row gives votes to a person, but names no list.
+pub(super) fn is_on_no_list(name: &str, list: &str, votes: Option<u64>) -> bool {
+    let is_a_person = name.contains(char::is_alphabetic) && non_vote(name).is_none();
+    is_a_person && !list.contains(char::is_alphanumeric) && votes.is_some_and(|votes| votes > 0)
+}
+
+/// Returns the error for such a row.
+pub(super) fn without_a_list(line: u64, name: &str) -> ReadError {
+    let what = format!("`{}` has votes, but no list", clip(name));
+    let advice = "write the list in every row, without merged cells; give somebody who stands alone a list of their own";
+    ReadError::new(Reason::Wrong, what, advice).at(line)
 }
 
 fn for_nobody(meaning: NonVote) -> Ranking {

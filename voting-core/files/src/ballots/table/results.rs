@@ -3,12 +3,12 @@
 use std::collections::HashMap;
 
 use super::account::Account;
-use super::people::{are_parts_of_a_name, names_a_list, names_a_person};
+use super::people::{are_parts_of_a_name, is_on_no_list, names_a_family, names_a_list, names_a_person, without_a_list};
 use super::plan::Plan;
 use super::sheet::Sheet;
 use super::subtotals::{Entry, MAX_LABELS, Subtotals};
-use super::totals;
-use super::vocabulary::{Heading, folded, is_figure, names_a_weight};
+use super::vocabulary::{Heading, folded, is_figure, names_a_weight, says_absent};
+use super::{repeats, totals};
 use crate::ballots::{ReadError, ReadOptions, Reason};
 use crate::blt::clip;
 
@@ -31,6 +31,8 @@ pub(super) fn check(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOption
     if names_a_weight(headings[weight]) {
         voters.extend(headings.iter().position(|heading| folded(heading) == "name").filter(|name| *name != column));
     }
+    let surname = headings.iter().position(|heading| names_a_family(heading)).filter(|_| names_a_list(headings[column]));
+    let mut on_no_list = Vec::new();
     let mut given_names = HashMap::new();
     let mut subtotals = Subtotals::new(person.is_some());
     sheet.rows(&mut |row| {
@@ -59,6 +61,13 @@ pub(super) fn check(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOption
         if account.is_skipped(row.line) {
             return Ok(true);
         }
+        if let Some(person) = person.or(surname).map(|person| row.cell(person))
+            && !has_voter
+            && is_on_no_list(person, counted, totals::votes(row.cell(weight)))
+            && on_no_list.len() <= MAX_LABELS
+        {
+            on_no_list.push((row.line, clip(person)));
+        }
         // The total was chosen by the first rows alone.
         if let Some(votes) = &plan.votes {
             totals::check_total(row, votes, &plan.headings)?;
@@ -73,5 +82,37 @@ pub(super) fn check(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOption
         }
         Ok(true)
     })?;
-    subtotals.settle(account, !options.candidates.is_empty())
+    subtotals.settle(account, !options.candidates.is_empty())?;
+    // Only now is it known which of these rows are totals.
+    if let Some((line, name)) = on_no_list.iter().find(|(line, _)| !account.is_skipped(*line)) {
+        return Err(without_a_list(*line, name));
+    }
+    // A list has a row for each of its people, and one for the votes for the list alone.
+    if are_voters || person.or(surname).is_some() {
+        return Ok(());
+    }
+    repeats::check(sheet, plan, (column, weight), options, account)
+}
+
+/// Skips the rows of a roll call that say `Absent`. As votes for no listed candidate they would be blank, and count towards a quorum.
+pub(super) fn skip_absent_voters(
+    sheet: &mut Sheet<'_, '_>,
+    plan: &Plan,
+    options: &ReadOptions,
+    account: &mut Account,
+) -> Result<(), ReadError> {
+    let Some(column) = plan.layout.only_column().filter(|_| !options.candidates.is_empty()) else { return Ok(()) };
+    let mut first = None;
+    sheet.rows(&mut |row| {
+        let cell = row.cell(column);
+        if row.line > plan.head_line && says_absent(cell) && !account.is_listed(cell) {
+            account.skip_row(row.line);
+            first.get_or_insert_with(|| clip(cell));
+        }
+        Ok(true)
+    })?;
+    if let Some(word) = first {
+        account.remark(format!("a row that says `{word}` is no ballot, and does not count towards the turnout"));
+    }
+    Ok(())
 }

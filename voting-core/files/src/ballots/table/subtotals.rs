@@ -10,17 +10,21 @@ use voting_count::MAX_OPTIONS;
 
 use super::account::Account;
 use super::totals::VOTES;
-use super::vocabulary::{folded, is_sum_word, is_summary_label, may_be_a_name};
+use super::vocabulary::{describes_the_vote, folded, is_remainder, is_sum_word, is_summary_label, may_be_a_name};
 use crate::ballots::answers::side;
 use crate::ballots::words::non_vote;
 use crate::ballots::{Advice, ReadError, Reason, Setting};
 use crate::blt::clip;
 
 /// Words that describe a whole election. A label that has only these, and words for sums and votes, is no name.
-const STATISTICS: [&str; 31] = [
+const STATISTICS: [&str; 40] = [
     "valid",
     "cast",
     "counted",
+    "issued",
+    "received",
+    "returned",
+    "unused",
     "number",
     "of",
     "papers",
@@ -35,6 +39,8 @@ const STATISTICS: [&str; 31] = [
     "gültigen",
     "gueltige",
     "abgegebene",
+    "ausgegebene",
+    "eingegangene",
     "stimmzettel",
     "wahlberechtigte",
     "stimmberechtigte",
@@ -42,11 +48,14 @@ const STATISTICS: [&str; 31] = [
     "wahlbeteiligung",
     "stimmbeteiligung",
     "suffrages",
+    "bulletins",
     "exprimés",
     "inscrits",
     "votants",
     "válidos",
     "emitidos",
+    "votantes",
+    "censo",
     "validi",
     "geldige",
 ];
@@ -65,7 +74,7 @@ pub(super) fn is_summary(label: &str) -> bool {
     let text = folded(label);
     let is_known = |word: &str| is_sum_word(word) || VOTES.contains(&word) || STATISTICS.contains(&word);
     let is_also_a_name = matches!(text.as_str(), "cast" | "of" | "number" | "papers" | "voix");
-    is_summary_label(label) || (text.split(' ').all(is_known) && !is_also_a_name)
+    is_summary_label(label) || describes_the_vote(label) || (text.split(' ').all(is_known) && !is_also_a_name)
 }
 
 /// Returns what a label such as `Total Red` would be the total of, folded.
@@ -105,6 +114,8 @@ pub(super) struct Subtotals {
     block: u64,
     block_rows: u64,
     suspects: Vec<Suspect>,
+    /// The line and label of the first row such as `Others`. It has real votes, so it is never skipped.
+    remainder: Option<(u64, String)>,
     /// The line and votes of the first two rows that say only `Total` or the like. If there are several, they are subtotals.
     grand_totals: Vec<(u64, u64)>,
     /// The names among which the user can choose the candidates.
@@ -226,6 +237,10 @@ impl Subtotals {
         if self.names.len() <= MAX_OPTIONS && !entry.name.is_empty() && (non_vote(entry.name).is_none() || !entry.list.is_empty()) {
             self.names.insert(entry.name.to_owned());
         }
+        let counted = if self.counts_lists { entry.list } else { entry.name };
+        if entry.votes > 0 && !entry.has_voter && is_remainder(counted) {
+            self.remainder.get_or_insert_with(|| (entry.line, clip(counted)));
+        }
         if let Some((label, subject)) = suspect {
             if self.suspects.len() == MAX_LABELS {
                 return Err(ReadError::new(Reason::TooLarge, "too many rows look like totals", "delete them").at(entry.line));
@@ -291,6 +306,13 @@ impl Subtotals {
     pub(super) fn settle(&self, account: &mut Account, has_listed: bool) -> Result<(), ReadError> {
         let are_decided = has_listed && !self.counts_lists;
         self.settle_unnamed(account)?;
+        if let Some((line, label)) = self.remainder.as_ref().filter(|_| !has_listed) {
+            let what = format!("`{label}` could be a name, or the votes of several candidates together");
+            if self.counts_lists {
+                return Err(ReadError::ambiguous(Setting::Candidates, what, Advice::NameCandidatesOrCorrect).at(*line));
+            }
+            return Err(self.refusal(*line, what));
+        }
         let mut doubts = Vec::new();
         for Suspect { line, label, is_name, subject, beside, votes, block, block_rows } in &self.suspects {
             let is_a_sum = *votes > 0 && [*block, self.all, self.whole.votes].contains(votes);

@@ -176,6 +176,105 @@ const NO_NAMES: &[&str] = &[
     "votants",
     "exprimés",
 ];
+/// Labels for those who have cast no ballot, not even a blank one.
+const ABSENT: &[&str] = &[
+    "absent",
+    "absents",
+    "absent members",
+    "members absent",
+    "not present",
+    "excused",
+    "apologies",
+    "did not vote",
+    "didn t vote",
+    "not voted",
+    "not voting",
+    "non voting",
+    "non voters",
+    "nonvoters",
+    "not returned",
+    "abwesend",
+    "abwesende",
+    "entschuldigt",
+    "nicht anwesend",
+    "nicht abgestimmt",
+    "nicht abgegeben",
+    "nicht teilgenommen",
+    "nichtwähler",
+    "nichtwaehler",
+    "nichtwählende",
+    "nicht wähler",
+    "absente",
+    "absentes",
+    "excusé",
+    "excusés",
+    "non votant",
+    "non votants",
+    "n a pas voté",
+    "n ont pas voté",
+    "ausente",
+    "ausentes",
+    "no votó",
+    "no votaron",
+    "no votantes",
+];
+/// Labels for a figure about the meeting.
+const ATTENDANCE: &[&str] = &[
+    "quorum",
+    "quórum",
+    "members present",
+    "eligible members",
+    "entitled to vote",
+    "beschlussfähigkeit",
+    "anwesende",
+    "anwesende mitglieder",
+    "anwesende stimmberechtigte",
+    "membres présents",
+    "miembros presentes",
+];
+/// Labels for a figure about the vote that could also be a name or an answer.
+const FIGURES_OR_ANSWERS: &[&str] = &[
+    "majority",
+    "absolute majority",
+    "simple majority",
+    "required majority",
+    "margin",
+    "quota",
+    "threshold",
+    "present",
+    "mehrheit",
+    "absolute mehrheit",
+    "einfache mehrheit",
+    "absolutes mehr",
+    "anwesend",
+    "majorité",
+    "majorité absolue",
+    "présents",
+    "mayoría",
+    "mayoría absoluta",
+    "presentes",
+];
+/// Labels for the votes of several candidates together, which could also be an answer.
+const REMAINDERS: &[&str] = &[
+    "other",
+    "others",
+    "all others",
+    "other candidates",
+    "other lists",
+    "other parties",
+    "scattering",
+    "andere",
+    "sonstige",
+    "übrige",
+    "vereinzelte",
+    "sonstige parteien",
+    "autre",
+    "autres",
+    "divers",
+    "otro",
+    "otros",
+    "otras",
+];
 const VOTERS: &[&str] = &[
     "id",
     "ballot",
@@ -563,7 +662,24 @@ pub(super) fn is_figure(cell: &str) -> bool {
 /// Whether the label of a summary could also be the name of a person, a list or an answer: `Valid`, `Wähler`, `Suma`.
 pub(super) fn may_be_a_name(label: &str) -> bool {
     let text = folded(label);
-    !text.contains(' ') && !NO_NAMES.contains(&text.as_str())
+    let is = |words: &[&str]| words.contains(&text.as_str());
+    is(FIGURES_OR_ANSWERS) || !(text.contains(' ') || is(NO_NAMES) || is(ABSENT) || is(ATTENDANCE))
+}
+
+/// Whether a cell stands for people who have cast no ballot: `Absent`, `Did not vote`.
+pub(super) fn says_absent(cell: &str) -> bool {
+    ABSENT.contains(&folded(cell).as_str())
+}
+
+/// Whether a label is that of a figure which the other rows do not add up to: `Absent`, `Quorum`, `Majority`.
+pub(super) fn describes_the_vote(label: &str) -> bool {
+    let text = folded(label);
+    [ABSENT, ATTENDANCE, FIGURES_OR_ANSWERS].iter().any(|words| words.contains(&text.as_str()))
+}
+
+/// Whether a label may stand for several candidates together: `Others`.
+pub(super) fn is_remainder(label: &str) -> bool {
+    REMAINDERS.contains(&folded(label).as_str())
 }
 
 /// Whether a heading says that each row is a voter with a weight, rather than somebody's total.

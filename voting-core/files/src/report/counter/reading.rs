@@ -54,7 +54,7 @@ impl FileCounter {
                 let name = path.file_name().map(|name| name.to_string_lossy().into_owned()).unwrap_or_default();
                 return Ok(Source { name, digest: Digest(Sha256::digest(&begin).into()), file });
             }
-            Err(error) if is_asked_for || matches!(error.reason, Reason::Ambiguous(_)) => {
+            Err(error) if is_asked_for || error.is_final || matches!(error.reason, Reason::Ambiguous(_)) => {
                 return Err(OpenError::Content { path: path.to_owned(), error: Box::new(error) });
             }
             Err(error) => Some(Note(format!("the people on the lists are not named: {error}"))),

@@ -85,6 +85,11 @@ pub(crate) fn names_a_person(heading: &str) -> bool {
     PEOPLE.contains(&folded(heading).as_str())
 }
 
+/// Whether a heading announces family names.
+pub(in crate::ballots::table) fn names_a_family(heading: &str) -> bool {
+    is_among(heading, &FAMILY_NAMES)
+}
+
 /// Whether a column says how many candidates each list has, rather than who they are.
 pub(super) fn counts_people(head: Row<'_>, table: &Table, column: usize) -> bool {
     let mut below = table.rows().filter(|row| row.line() > head.line());

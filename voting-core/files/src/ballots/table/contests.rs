@@ -1,0 +1,113 @@
+//! Refuses a table whose rows belong to several contests or rounds. Added up, they would elect somebody who has won none.
+
+use std::collections::HashMap;
+use std::hash::{BuildHasher as _, RandomState};
+
+use indexmap::IndexMap;
+
+use super::plan::{Layout, Plan};
+use super::sheet::Sheet;
+use super::subtotals::is_summary;
+use super::vocabulary::folded;
+use crate::ballots::words::non_vote;
+use crate::ballots::{ReadError, Reason};
+use crate::blt::clip;
+
+/// Headings of a column that says which vote a row belongs to.
+const CONTESTS: [&str; 14] = [
+    "contest",
+    "contest id",
+    "contest name",
+    "election",
+    "round",
+    "round number",
+    "ballot round",
+    "voting round",
+    "wahlgang",
+    "runde",
+    "scrutin",
+    "tour",
+    "ronda",
+    "vuelta",
+];
+/// Such headings that may also say something about a voter, such as where they work.
+const CONTESTS_OR_DETAILS: [&str; 9] = ["office", "race", "question", "motion", "amt", "frage", "poste", "cargo", "pregunta"];
+/// Words in the heading of a column that identifies people, rather than rows or ballots.
+const PEOPLE: [&str; 9] = ["voter", "member", "name", "email", "mail", "user", "username", "mitglied", "wähler"];
+
+/// Whether a heading may announce contests or rounds.
+pub(super) fn names_a_contest(heading: &str) -> bool {
+    let text = folded(heading);
+    CONTESTS.contains(&text.as_str()) || CONTESTS_OR_DETAILS.contains(&text.as_str())
+}
+
+/// The first two contests that a column names, by their folded names, each with its spelling and line.
+#[derive(Default)]
+pub(super) struct Contests(IndexMap<String, (String, u64)>);
+
+impl Contests {
+    pub(super) fn add(&mut self, cell: &str, line: u64) {
+        if self.0.len() < 2 && cell.contains(char::is_alphanumeric) && !is_summary(cell) && non_vote(cell).is_none() {
+            self.0.entry(folded(cell)).or_insert_with(|| (clip(cell), line));
+        }
+    }
+
+    /// Returns the error for the column, if it names more than one.
+    pub(super) fn refusal(&self, heading: &str) -> Option<ReadError> {
+        let (_, (first, _)) = self.0.get_index(0)?;
+        let (_, (second, line)) = self.0.get_index(1)?;
+        let heading = clip(heading);
+        let what = format!("the column `{heading}` has both `{first}` and `{second}`, so separate votes would be added up");
+        let advice = "put the rows of each in a file of their own, or rename the column to `district` if they are all one vote";
+        Some(ReadError::new(Reason::Wrong, what, advice).at(*line))
+    }
+}
+
+/// Refuses the table if a column that is not counted names several contests.
+pub(super) fn check(sheet: &mut Sheet<'_, '_>, plan: &Plan) -> Result<(), ReadError> {
+    for (column, heading) in plan.headings.iter().enumerate() {
+        if names_a_contest(heading) && !plan.layout.uses(column) && plan.weight != Some(column) {
+            check_column(sheet, plan, column)?;
+        }
+    }
+    Ok(())
+}
+
+fn check_column(sheet: &mut Sheet<'_, '_>, plan: &Plan, column: usize) -> Result<(), ReadError> {
+    let heading = &plan.headings[column];
+    let may_be_detail = CONTESTS_OR_DETAILS.contains(&folded(heading).as_str());
+    let voter = voter_column(plan).filter(|_| may_be_detail);
+    // It describes the voters if they all have the same candidates before them, or if nobody has voted under two of its values.
+    let mut is_detail = voter.is_some() || (may_be_detail && matches!(plan.layout, Layout::Candidates(_) | Layout::Grid { .. }));
+    let hashes = RandomState::new();
+    let mut by_voter = HashMap::new();
+    let mut contests = Contests::default();
+    sheet.rows(&mut |row| {
+        let has_vote = row.cells().enumerate().any(|(at, cell)| !cell.is_empty() && plan.layout.uses(at));
+        if row.line <= plan.head_line || plan.is_repeated_in(row) || !has_vote {
+            return Ok(true);
+        }
+        contests.add(row.cell(column), row.line);
+        if let Some(voter) = voter.filter(|_| is_detail) {
+            let value = hashes.hash_one(folded(row.cell(column)));
+            let earlier = by_voter.insert(hashes.hash_one(row.cell(voter)), value);
+            is_detail = earlier.is_none_or(|earlier| earlier == value);
+        }
+        Ok(true)
+    })?;
+    contests.refusal(heading).filter(|_| !is_detail).map_or(Ok(()), Err)
+}
+
+/// Returns the column that says who has voted.
+fn voter_column(plan: &Plan) -> Option<usize> {
+    if let Layout::Lines { voter, .. } = plan.layout {
+        return voter;
+    }
+    plan.headings.iter().enumerate().position(|(column, heading)| {
+        let text = folded(heading);
+        // In a table of totals, a name is a candidate's.
+        let is_a_name = matches!(text.as_str(), "name" | "your name" | "full name" | "voter name") && plan.votes.is_none();
+        let is_a_person = text.split(' ').any(|word| PEOPLE.contains(&word));
+        is_a_person && !plan.layout.uses(column) && (is_a_name || plan.voters.contains(&column))
+    })
+}
