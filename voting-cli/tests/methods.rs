@@ -121,6 +121,8 @@ fn the_command_that_an_export_prints_elects_the_certified_winners() {
     recount(&two_marks, [&["--choice", "Cyd"], &["--choice", "Ada"], &["--choice", "Ada", "--choice", "Bob"]], &["Ada", "Bob"]);
     let write_in = open(&admin, CountMethodId::InstantRunoff, "1", &["--candidate", "Write-in"]);
     recount(&write_in, [&["--rank", "Ada"], &["--rank", "Ada"], &["--rank", "Write-in"]], &["Write-in"]);
+    let odd_names = open(&admin, CountMethodId::Plurality, "1", &["--candidate", "Absent", "--candidate", "Other"]);
+    recount(&odd_names, [&["--choice", "Ada"], &["--choice", "Other"], &["--choice", "Absent"]], &["Absent"]);
 }
 
 #[test]

@@ -40,7 +40,6 @@ use std::io::{BufRead, Read, Seek};
 pub use advice::{Advice, listed};
 pub use error::{ReadError, Reason};
 pub use file::{BallotFile, Doubt, Format};
-pub(crate) use irregular::is_pool;
 pub use irregular::{Repeated, WriteIns};
 pub use meanings::{Best, Meanings};
 pub use note::{Finding, Note};
@@ -53,7 +52,11 @@ pub use voting_count::Ballots;
 pub(crate) use answers::{Side, are_two_sides, side_among};
 use input::Input;
 #[cfg(feature = "reports")]
+pub(crate) use irregular::is_pool;
+#[cfg(feature = "reports")]
 pub(crate) use non_votes::has_non_votes;
+#[cfg(feature = "reports")]
+pub(crate) use table::may_be_a_summary;
 pub(crate) use table::{Account, people};
 
 /// A text format's detector and reader.

@@ -178,8 +178,8 @@ fn for_contest(file: &str, contest: &Contest, bylaws: &Bylaws, roll: Roll, is_we
     // Without weights, a quorum of the weight equals a quorum of the voters.
     let effective = if is_weighted { thresholds } else { thresholds.with_quorum_of(QuorumOf::Voters) };
     let names: Vec<String> = contest.options.iter().map(|option| option.name.clone()).collect();
-    // Otherwise an option such as `Abstain`, which can win the election, would be read as a blank ballot.
-    if ballots::has_non_votes(&names) {
+    // Otherwise an option such as `Abstain`, which can win the election, would be read as a blank ballot, and `Absent` as none.
+    if ballots::has_non_votes(&names) || names.iter().any(|name| ballots::may_be_a_summary(name)) {
         names.iter().for_each(|name| command.option(ballots::Setting::Candidates.name(), name));
     }
     // Likewise, an option called `Write-in` would be excluded.

@@ -71,6 +71,12 @@ fn plan_for(sheet: &mut Sheet<'_, '_>, options: &ReadOptions, meanings: &Meaning
     plan(&first, options, meanings).map_err(|error| error.with_format(Format::CsvCandidates))
 }
 
+/// Whether a row of totals with this name would be taken for a summary, or refused, unless the candidates are listed.
+#[cfg(feature = "reports")]
+pub(crate) fn may_be_a_summary(name: &str) -> bool {
+    subtotals::is_summary(name) || vocabulary::is_remainder(name)
+}
+
 fn read_by(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions, meanings: &Meanings) -> Result<BallotFile, ReadError> {
     let mut account = Account::new(plan.headings.iter().map(String::as_str)).with_candidates(&options.candidates);
     account.use_columns(|column, _| plan.layout.uses(column) || plan.weight == Some(column));
