@@ -772,10 +772,20 @@ fn no_figure_about_the_vote_is_elected() {
         check("", &table(label), "Ada", "not ballots: line 4");
         assert_eq!(with_candidates("", &table(label), &["Ada", "Bob", label]), label);
     }
-    for label in ["Others", "Sonstige", "Majority", "Majorité absolue"] {
+    for label in ["Majority", "Majorité absolue"] {
         refused("", &table(label), &format!("line 4: `{label}` could be a name"));
         assert_eq!(with_candidates("", &table(label), &["Ada", "Bob"]), "Ada");
         assert_eq!(with_candidates("", &table(label), &["Ada", "Bob", label]), label);
     }
-    refused(LISTS, "list,candidate,votes\nRed,Ada,10\nBlue,Bob,8\nOthers,,32\n", "`Others` could be a name");
+    check("", &table("Excused"), "Ada", "`Excused` is read as people who did not vote");
+    for rows in ["Two thirds,12\nUnanimity,8\nSimple majority,20\nLot,1", "Past,10\nFuture,5\nPresent,15"] {
+        refused("", &format!("option,votes\n{rows}\n"), "could be a name, or a figure");
+    }
+    refused("", "candidate,votes,note\nAda,10,\nBob,8,\nBob,8,copy\n", "`Bob` already has a row");
+}
+
+#[test]
+fn a_row_for_others_keeps_its_votes_and_is_pointed_out() {
+    check("", "candidate,votes\nAda,10\nBob,8\nOthers,5\n", "Ada", "line 4: `Others` is counted as one name");
+    check("", "candidate,votes\nAda,10\nBob,8\nSonstige,32\n", "Sonstige", "line 4: `Sonstige` is counted as one name");
 }

@@ -102,7 +102,8 @@ impl FileCountError {
             Self::SeveralMarks { seats } => {
                 return format!(
                     "give `voting count` a file of rules that says how many marks a ballot may have: `marks = {seats}` for one \
-                     per seat, or `marks = 1` for a single vote; if there is no limit, count by approval"
+                     per seat, or `marks = 1` for a single vote; if there is no limit, count by approval, and if those ballots are \
+                     invalid, you can also delete them"
                 );
             }
             Self::NoScores { .. } => "choose another method, or give a table with a column per candidate and scores in its cells",

@@ -16,8 +16,16 @@ use crate::ballots::{ReadError, ReadOptions, Reason};
 use crate::blt::clip;
 
 /// Headings of columns that differ from row to row without saying where the votes were cast. The first is that of `#`.
-const ROW_DETAILS: [&str; 17] = [
+const ROW_DETAILS: [&str; 25] = [
     "",
+    "note",
+    "notes",
+    "comment",
+    "comments",
+    "remark",
+    "remarks",
+    "bemerkung",
+    "status",
     "id",
     "no",
     "nr",

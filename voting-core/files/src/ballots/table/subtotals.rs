@@ -10,7 +10,9 @@ use voting_count::MAX_OPTIONS;
 
 use super::account::Account;
 use super::totals::VOTES;
-use super::vocabulary::{describes_the_vote, folded, is_remainder, is_sum_word, is_summary_label, may_be_a_name};
+use super::vocabulary::{
+    describes_the_vote, folded, is_figure_or_answer, is_remainder, is_sum_word, is_summary_label, may_be_a_name, says_absent,
+};
 use crate::ballots::answers::side;
 use crate::ballots::words::non_vote;
 use crate::ballots::{Advice, ReadError, Reason, Setting};
@@ -116,6 +118,8 @@ pub(super) struct Subtotals {
     suspects: Vec<Suspect>,
     /// The line and label of the first row such as `Others`. It has real votes, so it is never skipped.
     remainder: Option<(u64, String)>,
+    /// The label of the first row such as `Absent`.
+    absent: Option<String>,
     /// The line and votes of the first two rows that say only `Total` or the like. If there are several, they are subtotals.
     grand_totals: Vec<(u64, u64)>,
     /// The names among which the user can choose the candidates.
@@ -229,6 +233,9 @@ impl Subtotals {
             if is_grand && entry.votes > 0 && self.grand_totals.len() < 2 {
                 self.grand_totals.push((entry.line, entry.votes));
             }
+            if let Some(label) = summary.filter(|label| entry.votes > 0 && says_absent(label)) {
+                self.absent.get_or_insert_with(|| clip(label));
+            }
             account.skip_row(entry.line);
             self.block = 0;
             self.block_rows = 0;
@@ -306,14 +313,16 @@ impl Subtotals {
     pub(super) fn settle(&self, account: &mut Account, has_listed: bool) -> Result<(), ReadError> {
         let are_decided = has_listed && !self.counts_lists;
         self.settle_unnamed(account)?;
-        if let Some((line, label)) = self.remainder.as_ref().filter(|_| !has_listed) {
-            let what = format!("`{label}` could be a name, or the votes of several candidates together");
-            if self.counts_lists {
-                return Err(ReadError::ambiguous(Setting::Candidates, what, Advice::NameCandidatesOrCorrect).at(*line));
-            }
-            return Err(self.refusal(*line, what));
-        }
         let mut doubts = Vec::new();
+        // Left out, its votes would be blank, and would no longer count towards a majority or a threshold.
+        if let Some((line, label)) = self.remainder.as_ref().filter(|_| !has_listed) {
+            doubts.push(format!(
+                "line {line}: `{label}` is counted as one name, and can win; if it stands for several, and wins, give each a row"
+            ));
+        }
+        if let Some(label) = &self.absent {
+            doubts.push(format!("`{label}` is read as people who did not vote; if it is an answer, list it among the candidates"));
+        }
         for Suspect { line, label, is_name, subject, beside, votes, block, block_rows } in &self.suspects {
             let is_a_sum = *votes > 0 && [*block, self.all, self.whole.votes].contains(votes);
             let is_decided = are_decided && *is_name;
@@ -323,6 +332,15 @@ impl Subtotals {
             };
             let may_be_tie = *is_name && !is_decided && *block_rows == 1 && block == votes;
             let what = match subject.as_ref().map(|subject| self.by_label.get(subject)) {
+                None if is_decided && is_figure_or_answer(label) => {
+                    account.skip_row(*line);
+                    doubts.push(format!(
+                        "line {line}: `{label}` is left out of the turnout; if those are ballots, call it `Abstain`"
+                    ));
+                    continue;
+                }
+                // It is no sum, so it equals one only by chance.
+                None if is_figure_or_answer(label) => format!("`{label}` could be a name, or a figure about the whole vote"),
                 None if may_be_tie => format!("`{label}` could be a total, or somebody with as many votes as the row above"),
                 None if is_a_sum || is_decided || beside.iter().any(adds_up) => {
                     account.skip_row(*line);

@@ -677,6 +677,11 @@ pub(super) fn describes_the_vote(label: &str) -> bool {
     [ABSENT, ATTENDANCE, FIGURES_OR_ANSWERS].iter().any(|words| words.contains(&text.as_str()))
 }
 
+/// Whether a label may be a figure about the vote just as well as an answer: `Majority`, `Present`.
+pub(super) fn is_figure_or_answer(label: &str) -> bool {
+    FIGURES_OR_ANSWERS.contains(&folded(label).as_str())
+}
+
 /// Whether a label may stand for several candidates together: `Others`.
 pub(super) fn is_remainder(label: &str) -> bool {
     REMAINDERS.contains(&folded(label).as_str())
