@@ -26,6 +26,7 @@ use crate::requests::warn_of_unanswered;
 
 const SECOND_COUNT: &str = "the server was restored from a backup. If this election had been counted before that, cancel it instead: \
 comparing two results can reveal how people voted";
+const COUNT_AGAIN: Prompt = Prompt { warning: "A decryption cannot be undone.", ask: "Count it", ends_now: false };
 
 /// The arguments that all steps share.
 #[derive(Debug, clap::Args)]
@@ -212,7 +213,8 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
     }
     if let Some(ShownElection { election, .. }) = before.as_ref().filter(|_| asks) {
         let voters = roll_size(&handle, election).await?;
-        if let Some(Prompt { warning, ask, ends_now }) = step.question(election.phase, voters) {
+        let second_count = (holds && may_be_decrypted_twice(election)).then_some(COUNT_AGAIN);
+        if let Some(Prompt { warning, ask, ends_now }) = step.question(election.phase, voters).or(second_count) {
             let facts = describe_turnout(election, voters, ends_now) + &revealed(election);
             args.consent.confirm(
                 &context.out,
@@ -271,7 +273,10 @@ pub(super) async fn conclude(
     } else if let Some(awaited) = waits_for {
         let next = match awaited {
             WaitsFor::Partner(_) if may_be_decrypted_twice(election) => {
-                format!("the server was restored, so the count may go on only once you close it again: voting elections close {id}")
+                format!(
+                    "the count finishes once the partner has done its part; if nobody has closed the election since the server was \
+                     restored, do that first: voting elections close {id}"
+                )
             }
             WaitsFor::Partner(_) => format!(
                 "the count finishes by itself once the partner has done its part; then see the result: voting elections results {id}"
