@@ -1,0 +1,1 @@
+export{default}from"./count.en-2dcfe2c8.js"

@@ -1,0 +1,1 @@
+export{default}from"./decisions.en-2dcfe2c8.js"

@@ -1,1 +1,0 @@
-export{default}from"./desk.en-3c121628.js"

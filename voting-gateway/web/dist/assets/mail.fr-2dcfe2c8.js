@@ -1,0 +1,1 @@
+export{default}from"./mail.en-2dcfe2c8.js"

@@ -1,0 +1,1 @@
+export{default}from"./mailServer.en-2dcfe2c8.js"

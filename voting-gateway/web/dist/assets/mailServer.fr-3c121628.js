@@ -1,1 +1,0 @@
-export{default}from"./mailServer.en-3c121628.js"

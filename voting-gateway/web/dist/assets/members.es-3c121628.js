@@ -1,1 +1,0 @@
-export{default}from"./members.en-3c121628.js"

@@ -1,0 +1,1 @@
+export{default}from"./nominations.en-2dcfe2c8.js"

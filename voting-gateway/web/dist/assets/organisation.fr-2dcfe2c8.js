@@ -1,0 +1,1 @@
+export{default}from"./organisation.en-2dcfe2c8.js"

@@ -1,0 +1,1 @@
+export{default}from"./paper.en-2dcfe2c8.js"

@@ -1,0 +1,1 @@
+export{default}from"./partners.en-2dcfe2c8.js"

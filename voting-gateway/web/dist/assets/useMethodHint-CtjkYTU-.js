@@ -1,1 +1,0 @@
-import{o as e}from"./settings-CBSrOhcw.js";import{dt as t}from"./ballot-42IBWtIs.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};

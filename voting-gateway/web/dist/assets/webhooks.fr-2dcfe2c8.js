@@ -1,0 +1,1 @@
+export{default}from"./webhooks.en-2dcfe2c8.js"
