@@ -338,16 +338,22 @@ counter mixer recounter:
 	$(call install,node:nodejs)
 	@[ "$$($(WASM_SOURCES) $@)" = "$$(cat $(BUILT_$@)/source.sha256)" ] || $(MAKE) $@-anew
 
+# The counter is the largest download. Sorted by name, similar functions compress better; the skipped passes would undo some of that.
+SHRINK_counter := -Oz $(addprefix --skip-pass=,inlining-optimizing merge-similar-functions local-cse code-folding) --reorder-functions-by-name --strip-debug
+
 .PHONY: counter-anew mixer-anew recounter-anew
 counter-anew mixer-anew recounter-anew: %-anew: tools
 	@test -d "$$(rustc --print target-libdir --target wasm32-unknown-unknown)" \
 	  || { echo "the compiler for WebAssembly is missing; install it with: rustup target add wasm32-unknown-unknown" >&2; exit 1; }
 	@wasm-bindgen --version 2>/dev/null | grep -qF '$(WASM_BINDGEN)' \
 	  || { echo "wasm-bindgen $(WASM_BINDGEN) is missing; install it with: cargo install wasm-bindgen-cli --version $(WASM_BINDGEN)" >&2; exit 1; }
+	@[ -z "$(SHRINK_$*)" ] || wasm-opt --help 2>/dev/null | grep -F -- --reorder-functions-by-name >/dev/null \
+	  || { echo "a recent wasm-opt is missing; install it with: micromamba install --channel conda-forge binaryen" >&2; exit 1; }
 	$(CARGO) fetch --locked --manifest-path $(WEB)/$*/Cargo.toml
 	RUSTFLAGS="$(WITHOUT_PATHS)" $(CARGO) build --release --locked --manifest-path $(WEB)/$*/Cargo.toml --target wasm32-unknown-unknown --target-dir target/$*
-	wasm-bindgen --target web --omit-default-module-path --remove-name-section --remove-producers-section --out-dir $(BUILT_$*) --out-name $* \
+	wasm-bindgen --target web --omit-default-module-path $(if $(SHRINK_$*),,--remove-name-section) --remove-producers-section --out-dir $(BUILT_$*) --out-name $* \
 	  target/$*/wasm32-unknown-unknown/release/voting_$*.wasm
+	$(if $(SHRINK_$*),wasm-opt $(SHRINK_$*) $(BUILT_$*)/$*_bg.wasm --output $(BUILT_$*)/$*_bg.wasm)
 	rm $(BUILT_$*)/$*_bg.wasm.d.ts
 	$(WASM_SOURCES) $* > $(BUILT_$*)/source.sha256
 
