@@ -1,1 +1,0 @@
-import{ft as e,rn as t,wn as n}from"./application-BUEtyFMU.js";import{r}from"./place-Cz4YpCGt.js";var i=n();function a(){let n=t(`desk.practice`);return(0,i.jsx)(e,{title:n(`nothingNew.title`),lead:n(`nothingNew.lead`),narrow:!0,children:(0,i.jsx)(`p`,{children:(0,i.jsx)(`a`,{href:`${r}/`,children:n(`toRealSite`)})})})}export{a as default};

@@ -1,1 +1,0 @@
-import{o as e}from"./settings-D__iEWpA.js";import{dt as t}from"./ballot-Dw7pqGoo.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};
