@@ -163,10 +163,15 @@ impl Names {
 
     /// Returns notes on the names that are not on the list.
     fn unlisted_notes(&self, listed: &[DisplayName]) -> Vec<Note> {
-        let mut others: Vec<_> =
-            self.by_spelling.iter().filter(|(_, spelling)| spelling.place.is_none() || spelling.is_guessed).collect();
-        others.sort_unstable_by_key(|(text, spelling)| (spelling.line, *text));
-        let notes = others.iter().take(MAX_NOTES).map(|(text, Spelling { place, line, ballots, .. })| {
+        let mut others: Vec<(u64, &str)> = Vec::new();
+        for (text, spelling) in &self.by_spelling {
+            if spelling.place.is_none() || spelling.is_guessed {
+                others.push((spelling.line, text));
+            }
+        }
+        others.sort_unstable();
+        let notes = others.iter().take(MAX_NOTES).map(|(line, text)| {
+            let Spelling { place, ballots, .. } = &self.by_spelling[*text];
             match place.and_then(|place| listed.get(usize::from(place))) {
                 Some(DisplayName { name, .. }) => {
                     let by = if without_markup(&key(text)) == key(name) { "only in formatting" } else { "by one letter" };

@@ -54,14 +54,16 @@ struct Attempt {
 /// Returns the likeliest encoding. If others are about as likely, also returns them all, the likeliest first.
 pub(super) fn guess(bytes: &[u8]) -> (Charset, Vec<Reading>) {
     let words = sample(bytes);
-    let mut attempts = candidates().map(|(charset, rarity, alphabets)| {
+    let attempts = candidates().map(|(charset, rarity, alphabets)| {
         let words: Vec<String> = words.iter().map(|word| charset.decode(word).0.into_owned()).collect();
         Attempt { charset, cost: rarity + words.iter().map(|word| oddity(word, alphabets)).sum::<usize>(), words }
     });
-    attempts.sort_by_key(|attempt| attempt.cost);
-    let [best, others @ ..] = &attempts;
+    let mut order: Vec<(u64, usize)> = attempts.iter().enumerate().map(|(at, attempt)| (attempt.cost as u64, at)).collect();
+    order.sort_unstable();
+    let best = &attempts[order[0].1];
+    let others = order[1..].iter().map(|(_, at)| &attempts[*at]);
     let mut close = vec![best];
-    for other in others.iter().filter(|other| other.cost < best.cost + CLEAR_LEAD) {
+    for other in others.filter(|other| other.cost < best.cost + CLEAR_LEAD) {
         if close.len() < MAX_READINGS && close.iter().all(|known| known.words != other.words) {
             close.push(other);
         }

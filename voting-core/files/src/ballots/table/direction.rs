@@ -50,7 +50,7 @@ impl Direction {
             return Ok(());
         };
         let mut what = format!("which number is the best? Usually 1 is read as best, but {evidence}");
-        if let Some(station) = station.filter(|_| look_like_scores) {
+        if look_like_scores && let Some(station) = station {
             // Either answer would give each station one vote.
             let station = clip(station);
             what =
@@ -98,7 +98,8 @@ pub(super) fn totals_in_rows() -> ReadError {
 
 /// Turns (number, candidate) pairs in which higher is better into consecutive ranks from 1.
 pub(super) fn reverse(marks: &mut [(u64, u16)]) {
-    marks.sort_unstable_by(|one, other| other.cmp(one));
+    marks.sort_unstable();
+    marks.reverse();
     for (rank, equal) in (1..).zip(marks.chunk_by_mut(|(one, _), (other, _)| one == other)) {
         equal.iter_mut().for_each(|(number, _)| *number = rank);
     }

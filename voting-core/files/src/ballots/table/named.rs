@@ -47,14 +47,14 @@ impl<'a> CellIndex<'a> {
     fn of(survey: &'a Survey, options: &ReadOptions, separator: Option<char>) -> Result<Self, ReadError> {
         let mut names = Names::new(&options.candidates)?;
         let mut cells = HashMap::with_capacity(survey.texts.len());
-        let mut texts: Vec<(&str, u64, u64)> =
-            survey.texts.iter().map(|(text, (rows, line))| (text.as_ref(), *rows, *line)).collect();
-        texts.sort_unstable_by_key(|(text, _, line)| (*line, *text));
-        let alone: HashSet<&str> = texts.iter().map(|(text, ..)| *text).collect();
+        let mut texts: Vec<(u64, &str)> = survey.texts.iter().map(|(text, (_, line))| (*line, text.as_ref())).collect();
+        texts.sort_unstable();
+        let alone: HashSet<&str> = texts.iter().map(|(_, text)| *text).collect();
         let unbroken = unbroken_names(survey, options);
         let recurring = recurring_parts(&alone);
         let (mut blanks, mut invalid, mut notes) = (Vec::new(), Vec::new(), Vec::new());
-        for (text, rows, line) in texts {
+        for (line, text) in texts {
+            let (rows, _) = survey.texts[text];
             let is_listed = !options.candidates.is_empty() && names.knows(text);
             let value = match answer(text).filter(|_| !is_listed && side_among(text, alone.iter().copied()).is_none()) {
                 Some(Answer::Overvote) => {

@@ -403,12 +403,11 @@ impl Table<'_> {
             return self.check_not_ambiguous(columns).map(Some);
         }
         let question = self.contest(&distinct(named.iter().map(|(_, _, question)| *question)))?;
-        let mut of_it: Vec<_> = named.into_iter().filter(|(_, _, other)| *other == question).collect();
+        let of_it: Vec<_> = named.into_iter().filter(|(_, _, other)| *other == question).collect();
         if let Some(columns) = in_order(&of_it) {
             return self.check_not_ambiguous(columns).map(Some);
         }
-        of_it.sort_unstable();
-        let missing = (1..).zip(&of_it).find(|(expected, (rank, ..))| expected != rank).map_or(1, |(expected, _)| expected);
+        let missing = (1..).zip(by_rank(&of_it)).find(|(expected, (rank, _))| expected != rank).map_or(1, |(expected, _)| expected);
         let what = format!("the rank columns must be numbered 1, 2, 3 and so on; {missing} is missing or repeated");
         Err(ReadError::ambiguous(Setting::RankColumns, what, Advice::OrderRankColumns(Vec::new())))
     }
@@ -634,8 +633,14 @@ impl Column {
 
 /// Sorts columns by rank. Returns `None` unless the ranks are 1, 2, 3 and so on.
 fn in_order(named: &[(usize, usize, &str)]) -> Option<Vec<usize>> {
-    let mut named = named.to_vec();
-    named.sort_unstable();
-    let are_all = !named.is_empty() && (1..).zip(&named).all(|(expected, (rank, ..))| expected == *rank);
-    are_all.then(|| named.into_iter().map(|(_, column, _)| column).collect())
+    let named = by_rank(named);
+    let are_all = !named.is_empty() && (1..).zip(&named).all(|(expected, (rank, _))| expected == *rank);
+    are_all.then(|| named.into_iter().map(|(_, column)| column).collect())
+}
+
+/// Returns each rank with its column, ascending.
+fn by_rank(named: &[(usize, usize, &str)]) -> Vec<(u64, usize)> {
+    let mut ranks: Vec<(u64, usize)> = named.iter().map(|(rank, column, _)| (*rank as u64, *column)).collect();
+    ranks.sort_unstable();
+    ranks
 }
