@@ -6,7 +6,7 @@ use proptest::test_runner::RngSeed;
 use voting_ballot_files::ballots::{Ballots, Meanings};
 use voting_ballot_files::rules::{RulesFile, read_labels, read_labels_with_notes};
 use voting_ballot_files::workbooks::{Value, xlsx};
-use voting_ballot_files::{FileCounter, ReadOptions, Source};
+use voting_ballot_files::{FileCounter, OpenError, ReadOptions, Source};
 use voting_count::{CountMethodId, Rules};
 
 const PEOPLE: &str = "ballot = 'people'\nmethod = 'dhondt'\nseats = 2\n[lists]\norder = 'votes'";
@@ -763,6 +763,104 @@ fn offices_and_rounds_are_never_added_up() {
     check("", "district,candidate,votes\n1,Ada,10\n1,Bob,6\n2,Ada,3\n2,Bob,11\n", "Bob", "not read: district");
     refused("", "question,answer,votes\nBudget,Yes,10\nBudget,No,6\nFees,Yes,3\nFees,No,11\n", "question");
     check("", "voter,office,vote\na,Leeds,Ada\nb,York,Bob\nc,York,Ada\n", "Ada", "not read: voter, office");
+}
+
+#[test]
+fn a_position_in_words_is_an_office() {
+    let table = "candidate,votes\nAda,10\nBob,8\nDan,7\nCyd,11";
+    let offices = with_column(table, "position", &["Chair", "Chair", "Treasurer", "Treasurer"]);
+    refused("", &offices, "line 4: the column `position` has both `Chair` and `Treasurer`");
+    refused("", &with_column(table, "Position", &["1st Deputy", "2nd Deputy", "Seat 3", "Seat 4"]), "has both `1st Deputy`");
+    refused("", "position,vote\nChair,Ada\nTreasurer,Bob\nTreasurer,Bob\n", "`position` has both");
+    for places in [["2", "3", "4", "1"], ["2nd", "3rd", "4th", "1st"], ["2.", "3.", "4.", "1."], ["Second", "=3", "T4", "First"]] {
+        check("", &with_column(table, "position", &places), "Cyd", "not read: position");
+    }
+    check("", &with_column(table, "position", &["Chair"; 4]), "Cyd", "not read: position");
+}
+
+#[test]
+fn a_column_that_gives_each_group_its_own_candidates_may_be_the_office() {
+    let table = "candidate,votes\nAda,10\nBob,8\nDan,7\nCyd,11";
+    for heading in ["role", "Funktion", "seat", "ward", ""] {
+        for cells in [["A", "A", "B", "B"], ["A", "B", "A", "B"], ["A", "", "B", ""], ["A", "A", "A", "B"]] {
+            let table = with_column(table, heading, &cells);
+            refused("", &table, "has both `A` and `B`");
+            assert_eq!(with_candidates("", &table, &["Ada", "Bob", "Cyd", "Dan"]), "Cyd");
+        }
+    }
+    refused("", "role,candidate,votes\nChair,Ada,10\nChair,Bob,8\nClerk,Bob,7\nClerk,Cyd,11\n", "`role` has both");
+    let people = "body,list,candidate,votes\nBoard,Red,Ada,10\nBoard,Blue,Bob,6\nAudit,Red,Cyd,3\nAudit,Blue,Dan,11\n";
+    for rules in [LISTS, PEOPLE] {
+        refused(rules, people, "`body` has both `Board` and `Audit`");
+    }
+    assert_eq!(with_candidates(PEOPLE, people, &["Ada", "Bob", "Cyd", "Dan"]), "Ada; Dan");
+}
+
+#[test]
+fn a_column_about_candidates_or_places_is_no_office() {
+    let table = "candidate,votes\nAda,10\nBob,8\nDan,7\nCyd,11";
+    for heading in ["party", "Party name", "gender", "status", "First name"] {
+        assert_eq!(winners("", &with_column(table, heading, &["A", "A", "B", "B"])).as_deref(), Some("Cyd"), "{heading}");
+    }
+    for cells in [["Cook", "Nurse", "Cook", "Clerk"], ["Cook", "Nurse", "Smith", "Clerk"]] {
+        check("", &with_column(table, "occupation", &cells), "Cyd", "not read: occupation");
+    }
+    let wards = "ward,candidate,votes\nNorth,Ada,10\nNorth,Bob,8\nNorth,Eve,1\nSouth,Ada,3\nSouth,Bob,9\nSouth,Fay,1\n";
+    check("", wards, "Bob", "not read: ward");
+    let people = "list,colour,candidate,votes\nLeft,Red,Ada,10\nLeft,Red,Bob,6\nRight,Blue,Cyd,3\nRight,Blue,Dan,11\n";
+    check(PEOPLE, people, "Ada; Dan", "not read: colour");
+}
+
+#[test]
+fn no_doubt_about_the_sums_of_lists_is_reduced_to_a_note() {
+    let copied = "list,candidate,votes\nRed,Ada,10\nRed,Bob,8\nRed,Bob,8\nBlue,Cyd,20\n";
+    refused(LISTS, copied, "`Bob` has more rows");
+    refused(LISTS, &format!("{copied}Red,,3\n"), "`Bob` has more rows");
+    let stations = "list,candidate,votes\nRed,Ada Lark,25\nBlue,Dan Roy,35\nRde,Ada Lark,25\nBlue,Dan Roy,9\n";
+    refused(LISTS, stations, "may be one person");
+    let surnames = "list,surname,votes\nRed,Lark,10\nRed,Moor,8\nRed,Total Red,19\nBlue,Roy,20\n";
+    refused(LISTS, surnames, "`Total Red` looks like a total");
+    // With votes for a list alone, only the lists are counted.
+    let alone = surnames.replace("Red,Total Red,19", "Red,,1\nRed,Total Red,19");
+    check("method = 'dhondt'", &alone, "Blue", "not ballots: line 5");
+    // These doubts leave the sums as they are.
+    check("method = 'dhondt'", &stations.replace("Rde,Ada Lark", "Red,Ada Larke"), "Red", "are not named");
+    let districts = "district,list,candidate,votes\nNorth,Red,Ada,10\nNorth,Red,Bob,8\nSouth,Red,Bob,8\nNorth,Blue,Cyd,20\n";
+    check("method = 'dhondt'", districts, "Red", "are not named");
+}
+
+#[track_caller]
+fn advice(rules: &str, text: &str) -> String {
+    match counter(rules).read("votes.csv", text.as_bytes(), &ReadOptions::default(), &Meanings::default()) {
+        Err(OpenError::Content { error, .. }) => error.advice.to_string(),
+        _ => panic!("not refused: {text}"),
+    }
+}
+
+#[test]
+fn decimal_weights_are_refused_with_a_remedy() {
+    for (rules, text) in [
+        ("", "voter,vote,weight\na,Ada,1.5\nb,Bob,2\n"),
+        ("", "voter;vote;weight\na;Ada;0,25\nb;Bob;2\n"),
+        (PEOPLE, "list,candidate,votes\nRed,Ada,1.5\nBlue,Bob,2\n"),
+        ("", "2 1\n1.5 1 2 0\n2 2 0\n0\nAda\nBob\nChair\n"),
+        ("", "2: Bob > Ada\n1.5: Ada > Bob\n"),
+        ("", "#/Candidates: Ada; Bob\n#/Weight Allowed: true\nAda > Bob ^1.5\n"),
+    ] {
+        assert!(advice(rules, text).contains("multiply all weights by the same number"), "{text}");
+    }
+    assert!(!advice("", "voter,vote,weight\na,Ada,many\nb,Bob,2\n").contains("multiply"));
+    check("", "voter,vote,weight\na,Ada,1.125\nb,Bob,2\n", "Ada", "line 2: `1.125` is read as 1125; if it has decimals, multiply");
+}
+
+#[test]
+fn write_ins_without_a_list_are_refused_with_a_remedy() {
+    let table = "list,candidate,votes\nRed,Ada,10\nBlue,Cyd,20\n,Write-ins,25\n";
+    for rules in [LISTS, PEOPLE] {
+        assert!(advice(rules, table).contains("write `Write-ins` as the list too"));
+    }
+    let mended = table.replace(",Write-ins", "Write-ins,Write-ins");
+    assert_eq!(winners("method = 'dhondt'", &mended).as_deref(), Some("Cyd"));
 }
 
 #[test]

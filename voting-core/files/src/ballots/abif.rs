@@ -17,6 +17,7 @@ use voting_count::MAX_SCORE;
 use voting_count::ranking::RankingWriter;
 use voting_count::text::tidied;
 
+use super::advice::{MAKE_WHOLE, has_decimals};
 use super::collector::{RankingCollector, ScoreCollector};
 use super::input::Lines;
 use super::names::Names;
@@ -195,6 +196,9 @@ impl Parser<'_> {
         let (mut weight, mut times, mut order) = (1, 1, text);
         while let Some(at) = order.rfind(['*', '^']) {
             let number = order[at + 1..].trim();
+            if has_decimals(number) {
+                return Err(not_whole(number).at(line));
+            }
             if number.is_empty() || !number.bytes().all(|byte| byte.is_ascii_digit()) {
                 break;
             }
@@ -205,6 +209,12 @@ impl Parser<'_> {
         if weight != 1 && !self.has_weights {
             weight = 1;
             self.ignored_weight = self.ignored_weight.or(Some(line));
+        }
+        if let Some((number, _)) = order.split_once(':')
+            && !self.is_condorcet
+            && has_decimals(number.trim())
+        {
+            return Err(not_whole(number.trim()).at(line));
         }
         if let Some((count, rest)) = split_multiplicity(order, self.is_condorcet) {
             times = count.map_err(|error| error.at(line))?;
@@ -336,6 +346,11 @@ fn split_multiplicity(text: &str, is_condorcet: bool) -> Option<(Result<u64, Rea
     };
     let too_many = |_| ReadError::new(Reason::TooLarge, "there are more ballots than can be counted", "correct the file");
     Some((digits.parse().map_err(too_many), order.trim()))
+}
+
+/// The error for a weight with decimals, which would otherwise pass for part of a name.
+fn not_whole(number: &str) -> ReadError {
+    ReadError::new(Reason::Wrong, format_args!("`{}` is not a number of ballots", clip(number)), MAKE_WHOLE)
 }
 
 /// A name on a ballot.

@@ -123,6 +123,20 @@ impl From<String> for Advice {
     }
 }
 
+/// What to do about a weight with decimals.
+pub(super) const MAKE_WHOLE: &str = "multiply all weights by the same number, such as 100, so that none has decimals";
+
+/// Whether a text is a number with decimals, such as `1.5` or `0,25`.
+pub(super) fn has_decimals(text: &str) -> bool {
+    let are_digits = |part: &str| part.bytes().all(|byte| byte.is_ascii_digit());
+    text.split_once(['.', ',']).is_some_and(|(whole, rest)| !rest.is_empty() && are_digits(whole) && are_digits(rest))
+}
+
+/// Says what to do about a text that is no number of ballots.
+pub(super) fn advice_on_number(text: &str) -> &'static str {
+    if has_decimals(text) { MAKE_WHOLE } else { "correct the file" }
+}
+
 /// Lists the first few names for a message, each in backticks.
 #[must_use]
 pub fn listed(names: &[String]) -> String {

@@ -4,6 +4,7 @@ use std::io::BufRead;
 
 use voting_count::MAX_OPTIONS;
 
+use super::advice::advice_on_number;
 use super::candidate_list::apply_candidate_list;
 use super::collector::RankingCollector;
 use super::irregular::repeats_note;
@@ -73,6 +74,7 @@ fn convert_error(error: &BltError) -> ReadError {
         BltReason::Trailing(_) => {
             ReadError::new(Reason::Wrong, what, "delete it, or if it is a ballot, move it above the 0 that ends the ballots")
         }
+        BltReason::NotANumber(text, blt::BALLOTS) => ReadError::new(Reason::Wrong, what, advice_on_number(text)),
         _ => ReadError::new(Reason::Wrong, what, "correct the file"),
     };
     error.at(*line as u64)

@@ -38,6 +38,9 @@ pub(crate) use scan::Fault;
 #[cfg(feature = "tables")]
 pub(crate) use {names::numbered_name, parse::parse as read};
 
+/// What errors call the number that begins a ballot.
+pub(crate) const BALLOTS: &str = "a number of ballots";
+
 /// Longest word in bytes: every one of `MAX_OPTIONS` candidates, joined by `=`, fits many times over.
 const MAX_WORD_BYTES: usize = 64 * 1024;
 /// Most lines of ballots; a national election has fewer distinct ones.

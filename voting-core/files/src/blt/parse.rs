@@ -281,7 +281,7 @@ impl Parser<'_> {
         if identified {
             self.id()?;
         }
-        let count = self.word.number("a number of ballots")?;
+        let count = self.word.number(super::BALLOTS)?;
         if identified && count != 1 {
             return Err(self.word.error(0, BltReason::IdOfMany(count)).into());
         }
@@ -341,7 +341,7 @@ impl Parser<'_> {
             None if !self.scanner.skip_past(b')')? => return Err(self.word.error(0, BltReason::OpenId).into()),
             _ => {}
         }
-        if self.scanner.read(&mut self.word, false)? { Ok(()) } else { Err(self.scanner.ends("a number of ballots").into()) }
+        if self.scanner.read(&mut self.word, false)? { Ok(()) } else { Err(self.scanner.ends(super::BALLOTS).into()) }
     }
 
     /// Parses everything after the ballots.

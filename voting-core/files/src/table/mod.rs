@@ -27,7 +27,7 @@ use thiserror::Error;
 pub(crate) use decode::{EncodingDetector, XML};
 pub use sheets::Sheet;
 pub(crate) use stream::{RowError, Rows, separator, stated_separator};
-pub(crate) use workbook::{formatted_sheet, hidden_sheets};
+pub(crate) use workbook::Workbook;
 
 /// Maximum uncompressed size of a workbook: ample for 100,000 rows with dozens of columns.
 pub const MAX_UNPACKED_BYTES: u64 = 256 * 1024 * 1024;
@@ -143,8 +143,7 @@ impl Table {
     /// # Errors
     /// [`TableError`], also if the file is not a workbook.
     pub fn sheets(bytes: &[u8]) -> Result<Vec<(String, Self)>, TableError> {
-        let kind = workbook::kind(bytes).ok_or(TableError::OtherFile("a text"))?;
-        workbook::sheets(bytes, kind, usize::MAX)
+        Workbook::open(bytes)?.sheets()
     }
 
     /// Returns the encoding's name if it had to be guessed.

@@ -131,8 +131,9 @@ mod workbooks {
 
     #[test]
     fn the_sheets_that_are_passed_over_as_hidden_are_known() {
-        assert_eq!(crate::table::hidden_sheets(include_bytes!("../../tests/workbooks/members.xls")).len(), 1);
-        assert!(crate::table::hidden_sheets(&xlsx(&[&[&[Value::Text("Ada")]]])).is_empty());
+        let hidden = |bytes: &[u8]| crate::table::Workbook::open(bytes).unwrap().hidden_sheets();
+        assert_eq!(hidden(include_bytes!("../../tests/workbooks/members.xls")).len(), 1);
+        assert!(hidden(&xlsx(&[&[&[Value::Text("Ada")]]])).is_empty());
     }
 
     #[test]

@@ -30,46 +30,43 @@ pub(super) fn kind(bytes: &[u8]) -> Option<Kind> {
 
 /// Reads the first non-empty sheet.
 pub(super) fn read(bytes: &[u8], kind: Kind) -> Result<Table, TableError> {
-    Ok(sheets(bytes, kind, 1)?.pop().map(|(_, table)| table).unwrap_or_default())
+    Ok(Book::open(bytes, kind)?.sheets(1)?.pop().map(|(_, table)| table).unwrap_or_default())
 }
 
 /// Tables with the names of their sheets.
 pub(super) type Sheets = Vec<(String, Table)>;
 
-/// Reads up to `wanted` non-empty sheets. Omits hidden ones if several sheets are wanted and any is visible.
-pub(super) fn sheets(bytes: &[u8], kind: Kind, wanted: usize) -> Result<Sheets, TableError> {
-    let mut book = Book::open(bytes, kind)?;
-    let mut names = book.names();
-    if wanted > 1 && names.iter().any(|(_, is_hidden)| !is_hidden) {
-        names.retain(|(_, is_hidden)| !is_hidden);
-    }
-    let mut sheets = Vec::new();
-    for (name, _) in names {
-        let table = book.read(&name, None)?;
-        if !table.rows.is_empty() {
-            sheets.push((name, table));
-        }
-        if sheets.len() == wanted {
-            break;
-        }
-    }
-    Ok(sheets)
+/// A workbook that is opened once, for its values and its formatting.
+pub(crate) struct Workbook<'a> {
+    bytes: &'a [u8],
+    book: Book<'a>,
 }
 
-/// Returns the names of the sheets that [`sheets`] omits because they are hidden.
-pub(crate) fn hidden_sheets(bytes: &[u8]) -> Vec<String> {
-    let names = kind(bytes).and_then(|kind| Book::open(bytes, kind).ok()).map(|book| book.names()).unwrap_or_default();
-    if names.iter().all(|(_, is_hidden)| *is_hidden) {
-        return Vec::new();
+impl<'a> Workbook<'a> {
+    pub(crate) fn open(bytes: &'a [u8]) -> Result<Self, TableError> {
+        let kind = kind(bytes).ok_or(TableError::OtherFile("a text"))?;
+        Ok(Self { bytes, book: Book::open(bytes, kind)? })
     }
-    names.into_iter().filter(|(_, is_hidden)| *is_hidden).map(|(name, _)| name).collect()
-}
 
-/// Reads one sheet with its formatting. Returns `None` if that cannot be read.
-pub(crate) fn formatted_sheet(bytes: &[u8], name: &str) -> Option<Table> {
-    let mut book = Book::open(bytes, kind(bytes)?).ok()?;
-    let looks = book.formatting(bytes).ok()?.of(name).ok()??;
-    book.read(name, Some(looks)).ok()
+    /// Reads the sheets that are not empty. Omits hidden ones if any is visible.
+    pub(crate) fn sheets(&mut self) -> Result<Sheets, TableError> {
+        self.book.sheets(usize::MAX)
+    }
+
+    /// Returns the names of the sheets that [`Self::sheets`] omits because they are hidden.
+    pub(crate) fn hidden_sheets(&self) -> Vec<String> {
+        let names = self.book.names();
+        if names.iter().all(|(_, is_hidden)| *is_hidden) {
+            return Vec::new();
+        }
+        names.into_iter().filter(|(_, is_hidden)| *is_hidden).map(|(name, _)| name).collect()
+    }
+
+    /// Reads one sheet with its formatting. Returns `None` if that cannot be read.
+    pub(crate) fn formatted_sheet(&mut self, name: &str) -> Option<Table> {
+        let looks = self.book.formatting(self.bytes).ok()?.of(name).ok()??;
+        self.book.read(name, Some(looks)).ok()
+    }
 }
 
 type File<'a> = Cursor<&'a [u8]>;
@@ -137,6 +134,25 @@ impl<'a> Book<'a> {
         Ok(Self::Ods(Box::new(book)))
     }
 
+    /// Reads up to `wanted` non-empty sheets. Omits hidden ones if several sheets are wanted and any is visible.
+    fn sheets(&mut self, wanted: usize) -> Result<Sheets, TableError> {
+        let mut names = self.names();
+        if wanted > 1 && names.iter().any(|(_, is_hidden)| !is_hidden) {
+            names.retain(|(_, is_hidden)| !is_hidden);
+        }
+        let mut sheets = Vec::new();
+        for (name, _) in names {
+            let table = self.read(&name, None)?;
+            if !table.rows.is_empty() {
+                sheets.push((name, table));
+            }
+            if sheets.len() == wanted {
+                break;
+            }
+        }
+        Ok(sheets)
+    }
+
     /// Prepares to read the formatting from the `bytes` that this was opened from, whose size is thus checked.
     pub(super) fn formatting(&self, bytes: &'a [u8]) -> Result<Formatting<'a>, TableError> {
         let archive = || Archive::new(Cursor::new(bytes)).map_err(damaged);
@@ -160,8 +176,14 @@ impl<'a> Book<'a> {
             Self::Xlsx(book, _) => book.sheets_metadata(),
             Self::Ods(book) => book.sheets_metadata(),
         };
-        let mut names: Vec<_> = sheets.iter().map(|sheet| (sheet.name.clone(), sheet.visible != SheetVisible::Visible)).collect();
-        names.sort_by_key(|(_, is_hidden)| *is_hidden);
+        let mut names = Vec::new();
+        for is_hidden in [false, true] {
+            for sheet in sheets {
+                if (sheet.visible != SheetVisible::Visible) == is_hidden {
+                    names.push((sheet.name.clone(), is_hidden));
+                }
+            }
+        }
         names
     }
 

@@ -8,9 +8,9 @@ use indexmap::IndexMap;
 use super::plan::{Layout, Plan};
 use super::sheet::Sheet;
 use super::subtotals::is_summary;
-use super::vocabulary::folded;
+use super::vocabulary::{folded, rank_in_words};
 use crate::ballots::words::non_vote;
-use crate::ballots::{ReadError, Reason};
+use crate::ballots::{Advice, ReadError, Reason};
 use crate::blt::clip;
 
 /// Headings of a column that says which vote a row belongs to.
@@ -31,7 +31,8 @@ const CONTESTS: [&str; 14] = [
     "vuelta",
 ];
 /// Such headings that may also say something about a voter, such as where they work.
-const CONTESTS_OR_DETAILS: [&str; 9] = ["office", "race", "question", "motion", "amt", "frage", "poste", "cargo", "pregunta"];
+const CONTESTS_OR_DETAILS: [&str; 10] =
+    ["office", "position", "race", "question", "motion", "amt", "frage", "poste", "cargo", "pregunta"];
 /// Words in the heading of a column that identifies people, rather than rows or ballots.
 const PEOPLE: [&str; 9] = ["voter", "member", "name", "email", "mail", "user", "username", "mitglied", "wähler"];
 
@@ -41,25 +42,46 @@ pub(super) fn names_a_contest(heading: &str) -> bool {
     CONTESTS.contains(&text.as_str()) || CONTESTS_OR_DETAILS.contains(&text.as_str())
 }
 
+/// Whether a cell has a number or a place, such as `1.`, `=3` or `2nd`, rather than words.
+pub(super) fn is_a_place(cell: &str) -> bool {
+    rank_in_words(cell).is_some() || (cell.contains(char::is_numeric) && cell.matches(char::is_alphabetic).count() < 3)
+}
+
 /// The first two contests that a column names, by their folded names, each with its spelling and line.
 #[derive(Default)]
-pub(super) struct Contests(IndexMap<String, (String, u64)>);
+pub(super) struct Contests {
+    found: IndexMap<String, (String, u64)>,
+    /// Whether a number is a place on a list, rather than a round.
+    has_places: bool,
+}
 
 impl Contests {
+    pub(super) fn under(heading: &str) -> Self {
+        Self { has_places: folded(heading) == "position", ..Self::default() }
+    }
+
     pub(super) fn add(&mut self, cell: &str, line: u64) {
-        if self.0.len() < 2 && cell.contains(char::is_alphanumeric) && !is_summary(cell) && non_vote(cell).is_none() {
-            self.0.entry(folded(cell)).or_insert_with(|| (clip(cell), line));
+        if self.found.len() == 2 || (self.has_places && is_a_place(cell)) {
+            return;
+        }
+        if cell.contains(char::is_alphanumeric) && !is_summary(cell) && non_vote(cell).is_none() {
+            self.found.entry(folded(cell)).or_insert_with(|| (clip(cell), line));
         }
     }
 
     /// Returns the error for the column, if it names more than one.
     pub(super) fn refusal(&self, heading: &str) -> Option<ReadError> {
-        let (_, (first, _)) = self.0.get_index(0)?;
-        let (_, (second, line)) = self.0.get_index(1)?;
-        let heading = clip(heading);
-        let what = format!("the column `{heading}` has both `{first}` and `{second}`, so separate votes would be added up");
-        let advice = "put the rows of each in a file of their own, or rename the column to `district` if they are all one vote";
-        Some(ReadError::new(Reason::Wrong, what, advice).at(*line))
+        let advice = "put the rows of each in a file of their own, or rename the column to `station` if they are all one vote";
+        self.error(heading, "so separate votes would be added up", Reason::Wrong, advice.into())
+    }
+
+    /// Returns an error that names both, if there are two.
+    pub(super) fn error(&self, heading: &str, consequence: &str, reason: Reason, advice: Advice) -> Option<ReadError> {
+        let (_, (first, _)) = self.found.get_index(0)?;
+        let (_, (second, line)) = self.found.get_index(1)?;
+        let column = if heading.is_empty() { "a column".to_owned() } else { format!("the column `{}`", clip(heading)) };
+        let what = format!("{column} has both `{first}` and `{second}`, {consequence}");
+        Some(ReadError::new(reason, what, advice).at(*line))
     }
 }
 
@@ -76,26 +98,29 @@ pub(super) fn check(sheet: &mut Sheet<'_, '_>, plan: &Plan) -> Result<(), ReadEr
 fn check_column(sheet: &mut Sheet<'_, '_>, plan: &Plan, column: usize) -> Result<(), ReadError> {
     let heading = &plan.headings[column];
     let may_be_detail = CONTESTS_OR_DETAILS.contains(&folded(heading).as_str());
-    let voter = voter_column(plan).filter(|_| may_be_detail);
+    let voter = if may_be_detail { voter_column(plan) } else { None };
     // It describes the voters if they all have the same candidates before them, or if nobody has voted under two of its values.
     let mut is_detail = voter.is_some() || (may_be_detail && matches!(plan.layout, Layout::Candidates(_) | Layout::Grid { .. }));
     let hashes = RandomState::new();
     let mut by_voter = HashMap::new();
-    let mut contests = Contests::default();
+    let mut contests = Contests::under(heading);
     sheet.rows(&mut |row| {
         let has_vote = row.cells().enumerate().any(|(at, cell)| !cell.is_empty() && plan.layout.uses(at));
         if row.line <= plan.head_line || plan.is_repeated_in(row) || !has_vote {
             return Ok(true);
         }
         contests.add(row.cell(column), row.line);
-        if let Some(voter) = voter.filter(|_| is_detail) {
+        if is_detail && let Some(voter) = voter {
             let value = hashes.hash_one(folded(row.cell(column)));
             let earlier = by_voter.insert(hashes.hash_one(row.cell(voter)), value);
             is_detail = earlier.is_none_or(|earlier| earlier == value);
         }
         Ok(true)
     })?;
-    contests.refusal(heading).filter(|_| !is_detail).map_or(Ok(()), Err)
+    if is_detail {
+        return Ok(());
+    }
+    contests.refusal(heading).map_or(Ok(()), Err)
 }
 
 /// Returns the column that says who has voted.

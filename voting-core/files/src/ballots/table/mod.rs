@@ -11,6 +11,7 @@ mod account;
 mod cells;
 mod contests;
 mod direction;
+mod groups;
 mod head;
 mod lines;
 mod marks;
@@ -39,7 +40,10 @@ pub(crate) use self::account::Account;
 use self::plan::{Layout, Plan, plan};
 use self::sheet::{Row, Sheet};
 use self::survey::{Survey, voter};
+use self::totals::names_votes;
+use self::vocabulary::names_a_weight;
 pub(super) use self::workbook::read_workbook;
+use super::advice::{MAKE_WHOLE, has_decimals};
 use super::input::Input;
 use super::{BallotFile, Format, Meanings, Note, ReadError, ReadOptions, Reason, Setting};
 
@@ -50,13 +54,14 @@ const MAX_ITEMS_IN_NOTE: usize = 5;
 
 /// Reads delimited text.
 pub(super) fn read_text(input: &mut Input<'_>, options: &ReadOptions, meanings: &Meanings) -> Result<BallotFile, ReadError> {
-    read(&mut Sheet::of_text(input)?, options, meanings)
+    let sheet = &mut Sheet::of_text(input)?;
+    let plan = plan_for(sheet, options, meanings)?;
+    read(sheet, &plan, options, meanings)
 }
 
-fn read(sheet: &mut Sheet<'_, '_>, options: &ReadOptions, meanings: &Meanings) -> Result<BallotFile, ReadError> {
-    let plan = plan_for(sheet, options, meanings)?;
+fn read(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions, meanings: &Meanings) -> Result<BallotFile, ReadError> {
     let format = if meanings.are_answers { Format::CsvAnswersPerCandidate } else { plan.format(options) };
-    read_by(sheet, &plan, options, meanings).map_err(|error| error.with_format(format))
+    read_by(sheet, plan, options, meanings).map_err(|error| error.with_format(format))
 }
 
 fn plan_for(sheet: &mut Sheet<'_, '_>, options: &ReadOptions, meanings: &Meanings) -> Result<Plan, ReadError> {
@@ -132,6 +137,13 @@ impl Rows<'_, '_, '_> {
     fn each(&mut self, visit: &mut dyn FnMut(&Row, u64) -> Result<(), ReadError>) -> Result<(), ReadError> {
         let Self { sheet, plan, survey, account, duplicates } = self;
         let width = plan.headings.len();
+        // A number of votes is whole, but a voter's weight need not be.
+        let mut doubtful_weights = None;
+        if let Some(column) = plan.weight
+            && (names_a_weight(&plan.headings[column]) || !names_votes(&plan.headings[column]))
+        {
+            doubtful_weights = Some(column);
+        }
         sheet.rows(&mut |row| {
             if row.line <= plan.head_line || account.is_skipped(row.line) {
                 return Ok(true);
@@ -151,6 +163,13 @@ impl Rows<'_, '_, '_> {
                 }
             }
             let count = plan.weight.map_or(Ok(1), |column| weight(row, column, &plan.headings))?;
+            if let Some(cell) = doubtful_weights.map(|column| row.cell(column))
+                && has_decimals(cell)
+                && cells::whole(cell) != Some(count)
+            {
+                account.remark(format!("line {}: `{cell}` is read as {count}; if it has decimals, {MAKE_WHOLE}", row.line));
+                doubtful_weights = None; // one note is enough
+            }
             visit(row, count)?;
             Ok(true)
         })
@@ -160,10 +179,16 @@ impl Rows<'_, '_, '_> {
     fn duplicate_notes(&self) -> Vec<Note> {
         let mut notes = Vec::new();
         for (voters, column) in self.duplicates.iter().zip(&self.plan.voters) {
-            let mut voters: Vec<_> = voters.iter().filter(|(_, lines)| lines.len() > 1).collect();
-            voters.sort_unstable_by_key(|(_, lines)| lines.first());
+            let mut repeated: Vec<(u64, &str)> = Vec::new();
+            for (voter, lines) in voters {
+                if let [first, _, ..] = lines.as_slice() {
+                    repeated.push((*first, voter));
+                }
+            }
+            repeated.sort_unstable();
             let heading = &self.plan.headings[*column];
-            notes.extend(voters.iter().take(MAX_ITEMS_IN_NOTE).map(|(voter, lines)| {
+            notes.extend(repeated.iter().take(MAX_ITEMS_IN_NOTE).map(|(_, voter)| {
+                let lines = &voters[*voter];
                 let shown: Vec<String> = lines.iter().take(MAX_ITEMS_IN_NOTE).map(u64::to_string).collect();
                 let more = if lines.len() > MAX_ITEMS_IN_NOTE { " …" } else { "" };
                 Note(format!(
@@ -172,7 +197,7 @@ impl Rows<'_, '_, '_> {
                     shown.join(", ")
                 ))
             }));
-            if let Some(more) = voters.len().checked_sub(MAX_ITEMS_IN_NOTE).filter(|more| *more > 0) {
+            if let Some(more) = repeated.len().checked_sub(MAX_ITEMS_IN_NOTE).filter(|more| *more > 0) {
                 notes.push(Note(format!("{heading}: {more} others appear more than once")));
             }
         }
@@ -187,17 +212,17 @@ fn weight(row: &Row, column: usize, headings: &[String]) -> Result<u64, ReadErro
         Ok(Some(number)) => Ok(number),
         Ok(None) => {
             let what = format!("field {field}: `{}` is not a number of ballots", crate::blt::clip(cell));
-            Err(ReadError::ambiguous(
-                Setting::WeightColumn,
-                what,
-                format!("correct it, or say which column has it, if not `{}`", headings[column]),
-            )
-            .with_choices(headings)
-            .at(row.line))
+            let advice = if has_decimals(cell) {
+                MAKE_WHOLE.to_owned()
+            } else {
+                format!("correct it, or say which column has it, if not `{}`", headings[column])
+            };
+            Err(ReadError::ambiguous(Setting::WeightColumn, what, advice).with_choices(headings).at(row.line))
         }
         Err(()) => {
             let what = format!("field {field}: `{cell}` is ambiguous: its separator could mark thousands or decimals");
-            Err(ReadError::new(Reason::Wrong, what, "write numbers without thousands separators").at(row.line))
+            let advice = format!("write numbers without thousands separators, or {MAKE_WHOLE}");
+            Err(ReadError::new(Reason::Wrong, what, advice).at(row.line))
         }
     }
 }

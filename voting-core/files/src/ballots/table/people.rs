@@ -1,6 +1,6 @@
 //! Tables with a row for each person on a list, and their total of votes: `list;candidate;votes`.
 
-mod headings;
+pub(super) mod headings;
 mod left_out;
 mod roster;
 
@@ -19,6 +19,7 @@ use super::super::names::Names;
 use super::super::words::{NonVote, non_vote};
 use super::account::Account;
 use super::contests::{Contests, names_a_contest};
+use super::groups::Groups;
 use super::plan::find_column;
 use super::sheet::is_fence;
 use super::subtotals::{Entry, Subtotals, is_summary};
@@ -26,6 +27,8 @@ use super::totals::{self, VoteColumns, names_votes};
 use super::vocabulary::{folded, may_be_a_name};
 #[cfg(feature = "reports")]
 pub(crate) use super::workbook::choose_sheet;
+use crate::ballots::advice::advice_on_number;
+use crate::ballots::irregular::is_pool;
 use crate::ballots::{BallotFile, Ballots, Format, Note, ReadError, ReadOptions, Reason, Setting};
 use crate::blt::clip;
 use crate::table::{Row, Table};
@@ -86,14 +89,15 @@ impl<'a> Columns<'a> {
         let has_listed = !options.candidates.is_empty();
         let rows = self.rows_below_headings(&mut account);
         let votes = self.votes_column(&rows, options.weight_column.as_deref(), &mut account)?;
-        let rows = self.without_subtotals(rows, votes, has_listed, &mut account)?;
-        self.check_lists(&rows, votes)?;
+        let rows = self.without_subtotals(rows, votes, has_listed, &mut account).map_err(ReadError::into_final)?;
+        let has_lists = rows.iter().any(|row| !row.cell(self.list).is_empty());
         self.demand_one_contest(&rows, &mut account);
         let mut notes = Vec::new();
         let mut ballots = Vec::new();
         let mut named = Vec::new();
         let mut words = HashSet::new();
         let mut left_out = LeftOut::default();
+        let mut incomplete = None;
         for row in &rows {
             account.use_row(|column| row.cell(column).is_empty());
             let count = self.votes(*row, votes)?;
@@ -106,7 +110,10 @@ impl<'a> Columns<'a> {
                 }
                 ballots.push(RankedBallot { count, ranking: for_nobody(meaning) });
             } else if list.is_empty() || name.is_empty() {
-                return Err(ReadError::wrong(row.line(), "this row needs both a list and a candidate"));
+                if has_lists {
+                    check_has_list(row.line(), &name, list, count)?;
+                }
+                incomplete.get_or_insert(row.line());
             } else if has_listed && !account.is_listed(&name) {
                 left_out.add(row.line(), &name, list, count);
             } else {
@@ -114,7 +121,18 @@ impl<'a> Columns<'a> {
             }
         }
         notes.extend(left_out.notes());
-        let persons = self.persons(&named, votes, &mut account, &mut notes)?;
+        let persons = self.persons(&named, votes, &mut account, &mut notes);
+        // The lists alone may be counted after this refusal, so it must not hide a final one.
+        if let Some(line) = incomplete
+            && !persons.as_ref().is_err_and(|error| error.is_final)
+        {
+            return Err(ReadError::wrong(line, "this row needs both a list and a candidate"));
+        }
+        let persons = persons?;
+        let taken = [self.name.as_slice(), &[self.list, votes]].concat();
+        if !has_listed {
+            self.demand_one_group(&named, &taken, &mut account);
+        }
         let first_rows: Vec<Row<'a>> = persons.iter().filter_map(|person| Some(person.rows.first()?.0)).collect();
         let order = by_position(self.head, &first_rows, Some(self.list))?;
         let mut people = Vec::new();
@@ -122,7 +140,6 @@ impl<'a> Columns<'a> {
             people.push(Labelled::new(&person.name).with(label, &person.list));
             ballots.extend(person.rows.iter().map(|(_, count)| RankedBallot { count: *count, ranking: Ranking::strict([option]) }));
         }
-        let taken = [self.name.as_slice(), &[self.list, votes]].concat();
         let position = position_column(self.head, &first_rows);
         if let Some(note) = note_on_order(self.head, &first_rows, &order) {
             account.remark(note);
@@ -134,29 +151,28 @@ impl<'a> Columns<'a> {
         Ok(People { file, people, rows: order.iter().map(|at| first_rows[*at]).collect(), taken, account })
     }
 
-    /// Refuses a person who has votes but no list. Counting the lists alone would lose those votes, so the refusal is final.
-    fn check_lists(&self, rows: &[Row<'a>], votes: usize) -> Result<(), ReadError> {
-        if rows.iter().all(|row| row.cell(self.list).is_empty()) {
-            return Ok(()); // everybody stands alone
-        }
-        for row in rows.iter().filter(|row| row.cell(self.list).is_empty()) {
-            let name = self.name(*row);
-            if is_on_no_list(&name, "", totals::votes(row.cell(votes))) {
-                return Err(without_a_list(row.line(), &name).into_final());
-            }
-        }
-        Ok(())
-    }
-
     /// A column such as `office` may have several values only if a rule uses it as a label.
     fn demand_one_contest(&self, rows: &[Row<'a>], account: &mut Account) {
         for (column, heading) in self.head.cells().enumerate().filter(|(_, heading)| names_a_contest(heading)) {
-            let mut contests = Contests::default();
+            let mut contests = Contests::under(heading);
             for row in rows {
                 contests.add(row.cell(column), row.line());
             }
             if let Some(refusal) = contests.refusal(heading) {
-                account.demand_use(column, refusal);
+                account.demand_use(column, refusal.into_final());
+            }
+        }
+    }
+
+    /// So may any other column that looks like one of offices.
+    fn demand_one_group(&self, rows: &[(Row<'a>, u64)], taken: &[usize], account: &mut Account) {
+        let headings: Vec<&str> = self.head.cells().collect();
+        for mut groups in Groups::of(&headings, taken) {
+            for (row, votes) in rows {
+                groups.add(row.cell(groups.column), row.line(), &self.name(*row), row.cell(self.list), *votes);
+            }
+            if let Some(refusal) = groups.refusal(headings[groups.column]) {
+                account.demand_use(groups.column, refusal);
             }
         }
     }
@@ -273,7 +289,7 @@ impl<'a> Columns<'a> {
         }
         let cell = row.cell(column);
         let what = format_args!("field {}: `{}` is not clearly a number of votes", column + 1, clip(cell));
-        totals::votes(cell).ok_or(ReadError::wrong(row.line(), what))
+        totals::votes(cell).ok_or_else(|| ReadError::new(Reason::Wrong, what, advice_on_number(cell)).at(row.line()))
     }
 }
 
@@ -283,17 +299,19 @@ pub(crate) fn has_label(people: &[Labelled], heading: &str) -> bool {
     people.iter().flat_map(|person| person.labels.keys()).any(|label| folded(label) == heading)
 }
 
-/// Whether a row gives votes to a person, but names no list.
-pub(super) fn is_on_no_list(name: &str, list: &str, votes: Option<u64>) -> bool {
+/// Refuses a row that gives votes to a person, but names no list. Counting the lists alone would lose them, so the refusal is final.
+pub(super) fn check_has_list(line: u64, name: &str, list: &str, votes: u64) -> Result<(), ReadError> {
     let is_a_person = name.contains(char::is_alphabetic) && non_vote(name).is_none();
-    is_a_person && !list.contains(char::is_alphanumeric) && votes.is_some_and(|votes| votes > 0)
-}
-
-/// Returns the error for such a row.
-pub(super) fn without_a_list(line: u64, name: &str) -> ReadError {
+    if !is_a_person || votes == 0 || list.contains(char::is_alphanumeric) {
+        return Ok(());
+    }
     let what = format!("`{}` has votes, but no list", clip(name));
-    let advice = "write the list in every row, without merged cells; give somebody who stands alone a list of their own";
-    ReadError::new(Reason::Wrong, what, advice).at(line)
+    let advice = if is_pool(name) {
+        "write `Write-ins` as the list too, or delete the row if these votes do not count"
+    } else {
+        "write the list in every row, without merged cells; give somebody who stands alone a list of their own"
+    };
+    Err(ReadError::new(Reason::Wrong, what, advice).at(line).into_final())
 }
 
 fn for_nobody(meaning: NonVote) -> Ranking {

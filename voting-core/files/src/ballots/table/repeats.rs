@@ -4,7 +4,9 @@ use std::collections::{HashMap, HashSet};
 use std::hash::{BuildHasher as _, RandomState};
 
 use super::account::Account;
-use super::people::{describes_a_person, names_a_list, names_a_person};
+use super::groups::Groups;
+use super::people::headings::may_explain;
+use super::people::{names_a_list, names_a_person};
 use super::plan::Plan;
 use super::sheet::Sheet;
 use super::subtotals::MAX_LABELS;
@@ -14,35 +16,6 @@ use crate::ballots::names::key;
 use crate::ballots::words::non_vote;
 use crate::ballots::{ReadError, ReadOptions, Reason};
 use crate::blt::clip;
-
-/// Headings of columns that differ from row to row without saying where the votes were cast. The first is that of `#`.
-const ROW_DETAILS: [&str; 25] = [
-    "",
-    "note",
-    "notes",
-    "comment",
-    "comments",
-    "remark",
-    "remarks",
-    "bemerkung",
-    "status",
-    "id",
-    "no",
-    "nr",
-    "number",
-    "row",
-    "line",
-    "index",
-    "rank",
-    "rang",
-    "share",
-    "percent",
-    "percentage",
-    "pct",
-    "prozent",
-    "anteil",
-    "elected",
-];
 
 /// Checks the rows that are counted. `column` has their names, and `weight` their votes.
 pub(super) fn check(
@@ -60,7 +33,9 @@ pub(super) fn check(
     if !are_lists && !are_people {
         return Ok(());
     }
-    let is_other = |at: &usize| *at != column && *at != weight && may_explain(&plan.headings[*at], are_lists);
+    let headings: Vec<&str> = plan.headings.iter().map(String::as_str).collect();
+    let is_other =
+        |at: &usize| *at != column && *at != weight && !names_votes(headings[*at]) && may_explain(headings[*at], are_lists);
     let others: Vec<usize> = (0..plan.headings.len()).filter(is_other).collect();
     let mut place = vec![String::new(); others.len()];
     // The tables of several polling stations may follow each other, each with its headings.
@@ -70,6 +45,7 @@ pub(super) fn check(
     let mut rows_by_name = HashMap::<String, u64>::new();
     let mut repeat = None;
     let mut are_single_ballots = true;
+    let mut groups = if options.candidates.is_empty() { Groups::of(&headings, &[column, weight]) } else { Vec::new() };
     sheet.rows(&mut |row| {
         if row.line <= plan.head_line || plan.is_repeated_in(row) {
             table += 1;
@@ -88,6 +64,9 @@ pub(super) fn check(
         }
         let votes = totals::votes(row.cell(weight)).unwrap_or(0);
         are_single_ballots &= votes <= 1;
+        for groups in &mut groups {
+            groups.add(row.cell(groups.column), row.line, name, name, votes);
+        }
         let spelling = key(name);
         if votes > 0 && repeat.is_none() && !seen.insert(hashes.hash_one((&spelling, table, &place))) {
             repeat = Some((row.line, clip(name)));
@@ -97,7 +76,13 @@ pub(super) fn check(
         }
         Ok(true)
     })?;
-    let Some((line, name)) = repeat.filter(|_| !are_single_ballots) else { return Ok(()) };
+    if are_single_ballots {
+        return Ok(());
+    }
+    if let Some(refusal) = groups.iter().find_map(|groups| groups.refusal(headings[groups.column])) {
+        return Err(refusal);
+    }
+    let Some((line, name)) = repeat else { return Ok(()) };
     // Lists have no namesakes, and a slip would not repeat them all equally often.
     if are_lists && rows_by_name.values().min() == rows_by_name.values().max() {
         account.remark("each list has several rows, which are added up".to_owned());
@@ -106,11 +91,4 @@ pub(super) fn check(
     let what = format!("`{name}` already has a row, and no other column tells the two apart");
     let advice = "delete the row if it is a copy, give namesakes different names, or add a column such as `station`";
     Err(ReadError::new(Reason::Wrong, what, advice).at(line))
-}
-
-/// Whether a column may say where or how the votes were cast. A list also has a row for each of its people.
-fn may_explain(heading: &str, are_lists: bool) -> bool {
-    let is_a_row_detail = !heading.is_empty() && ROW_DETAILS.contains(&folded(heading).as_str());
-    let is_about_a_person = describes_a_person(heading) || names_a_list(heading);
-    !names_votes(heading) && !heading.contains('%') && (are_lists || !(is_a_row_detail || is_about_a_person))
 }

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use super::account::Account;
-use super::people::{are_parts_of_a_name, is_on_no_list, names_a_family, names_a_list, names_a_person, without_a_list};
+use super::people::{are_parts_of_a_name, check_has_list, names_a_family, names_a_list, names_a_person};
 use super::plan::Plan;
 use super::sheet::Sheet;
 use super::subtotals::{Entry, MAX_LABELS, Subtotals};
@@ -23,7 +23,11 @@ pub(super) fn check(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOption
         return Err(refusal.at(plan.head_line));
     }
     // Where only the lists are counted, their subtotals may stand among the people.
-    let person = headings.iter().position(|heading| names_a_person(heading)).filter(|_| names_a_list(headings[column]));
+    let mut person = None;
+    if names_a_list(headings[column]) {
+        person = headings.iter().position(|heading| names_a_person(heading));
+        person = person.or_else(|| headings.iter().position(|heading| names_a_family(heading)));
+    }
     let given = headings.iter().position(|heading| are_parts_of_a_name(heading, headings[column]));
     // Beside votes, a plain `id` numbers the candidates.
     let are_voters = names_a_weight(headings[weight]) || plan.voters.iter().any(|voter| folded(headings[*voter]) != "id");
@@ -31,7 +35,6 @@ pub(super) fn check(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOption
     if names_a_weight(headings[weight]) {
         voters.extend(headings.iter().position(|heading| folded(heading) == "name").filter(|name| *name != column));
     }
-    let surname = headings.iter().position(|heading| names_a_family(heading)).filter(|_| names_a_list(headings[column]));
     let mut on_no_list = Vec::new();
     let mut given_names = HashMap::new();
     let mut subtotals = Subtotals::new(person.is_some());
@@ -54,19 +57,15 @@ pub(super) fn check(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOption
         let other = if is_other { row.cell(0) } else { "" };
         // `Average` is a statistic at the start of a row, and an answer anywhere else.
         let is_an_answer = is_figure(counted) && row.cells().find(|cell| !cell.is_empty()) != Some(counted);
+        let votes = totals::votes(row.cell(weight)).unwrap_or(0);
         if !is_an_answer {
-            let votes = totals::votes(row.cell(weight)).unwrap_or(0);
             subtotals.add(&Entry { line: row.line, name, list, other, votes, has_voter }, account)?;
         }
         if account.is_skipped(row.line) {
             return Ok(true);
         }
-        if let Some(person) = person.or(surname).map(|person| row.cell(person))
-            && !has_voter
-            && is_on_no_list(person, counted, totals::votes(row.cell(weight)))
-            && on_no_list.len() <= MAX_LABELS
-        {
-            on_no_list.push((row.line, clip(person)));
+        if person.is_some() && !has_voter && on_no_list.len() <= MAX_LABELS {
+            on_no_list.extend(check_has_list(row.line, name, list, votes).err());
         }
         // The total was chosen by the first rows alone.
         if let Some(votes) = &plan.votes {
@@ -84,11 +83,13 @@ pub(super) fn check(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOption
     })?;
     subtotals.settle(account, !options.candidates.is_empty())?;
     // Only now is it known which of these rows are totals.
-    if let Some((line, name)) = on_no_list.iter().find(|(line, _)| !account.is_skipped(*line)) {
-        return Err(without_a_list(*line, name));
+    for refusal in on_no_list {
+        if !refusal.line.is_some_and(|line| account.is_skipped(line)) {
+            return Err(refusal);
+        }
     }
     // A list has a row for each of its people, and one for the votes for the list alone.
-    if are_voters || person.or(surname).is_some() {
+    if are_voters || person.is_some() {
         return Ok(());
     }
     repeats::check(sheet, plan, (column, weight), options, account)
@@ -101,7 +102,10 @@ pub(super) fn skip_absent_voters(
     options: &ReadOptions,
     account: &mut Account,
 ) -> Result<(), ReadError> {
-    let Some(column) = plan.layout.only_column().filter(|_| !options.candidates.is_empty()) else { return Ok(()) };
+    if options.candidates.is_empty() {
+        return Ok(());
+    }
+    let Some(column) = plan.layout.only_column() else { return Ok(()) };
     let mut first = None;
     sheet.rows(&mut |row| {
         let cell = row.cell(column);

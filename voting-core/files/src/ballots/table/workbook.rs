@@ -9,27 +9,38 @@ use super::vocabulary::{Heading, folded};
 use super::{MAX_ITEMS_IN_NOTE, plan_for, read};
 use crate::ballots::input::decode_error;
 use crate::ballots::{Advice, BallotFile, Meanings, Note, ReadError, ReadOptions, Reason, Setting, listed};
-use crate::table::{Table, formatted_sheet, hidden_sheets};
+use crate::table::{Table, Workbook};
 
 /// Reads the sheet of a workbook that has ballots.
 pub(in crate::ballots) fn read_workbook(bytes: &[u8], options: &ReadOptions, meanings: &Meanings) -> Result<BallotFile, ReadError> {
-    let (table, notes) = choose_sheet(bytes, options, meanings)?;
-    let mut file = read(&mut Sheet::Workbook(&table), options, meanings).map_err(ReadError::in_workbook)?;
+    let Chosen { table, plan, notes } = choose_sheet(bytes, options, meanings)?;
+    let file = plan.and_then(|plan| read(&mut Sheet::Workbook(&table), &plan, options, meanings));
+    let mut file = file.map_err(ReadError::in_workbook)?;
     file.notes.extend(notes);
     Ok(BallotFile { is_workbook: true, ..file })
 }
 
-/// Returns the sheet to count, and notes on its formatting and on the other sheets.
-pub(crate) fn choose_sheet(bytes: &[u8], options: &ReadOptions, meanings: &Meanings) -> Result<(Table, Vec<Note>), ReadError> {
-    let (name, table, mut notes) = find_sheet(bytes, options, meanings)?;
+/// The sheet to count.
+pub(crate) struct Chosen {
+    pub(crate) table: Table,
+    /// A table of people needs none, so the error may not matter.
+    plan: Result<Plan, ReadError>,
+    /// Notes on its formatting and on the other sheets.
+    pub(crate) notes: Vec<Note>,
+}
+
+/// Finds the sheet to count, and checks its formatting.
+pub(crate) fn choose_sheet(bytes: &[u8], options: &ReadOptions, meanings: &Meanings) -> Result<Chosen, ReadError> {
+    let mut book = Workbook::open(bytes).map_err(decode_error)?;
+    let (name, table, mut notes) = find_sheet(&mut book, options, meanings)?;
+    let plan = plan_for(&mut Sheet::Workbook(&table), options, meanings);
     // The votes come from the plain reading, because a number's format may round it or add letters.
-    if let Some(formatted) = formatted_sheet(bytes, &name) {
-        let plan = plan_for(&mut Sheet::Workbook(&table), options, meanings).ok();
-        notes.extend(check_formatting(&formatted, plan.as_ref()).map_err(ReadError::in_workbook)?);
+    if let Some(formatted) = book.formatted_sheet(&name) {
+        notes.extend(check_formatting(&formatted, plan.as_ref().ok()).map_err(ReadError::in_workbook)?);
     } else {
         notes.push(Note("the formatting cannot be read, so any hidden or struck-through rows are counted".to_owned()));
     }
-    Ok((table, notes))
+    Ok(Chosen { table, plan, notes })
 }
 
 /// Refuses votes that are struck through, and names hidden rows. A filter hides rows too, so that does not cancel them.
@@ -81,10 +92,14 @@ fn rows(lines: &[u64]) -> String {
 }
 
 /// Returns the sheet that the user has named, or else the only one that may have ballots, with its name and notes on the others.
-fn find_sheet(bytes: &[u8], options: &ReadOptions, meanings: &Meanings) -> Result<(String, Table, Vec<Note>), ReadError> {
-    let (mut names, mut tables): (Vec<String>, Vec<Table>) = Table::sheets(bytes).map_err(decode_error)?.into_iter().unzip();
+fn find_sheet(
+    book: &mut Workbook<'_>,
+    options: &ReadOptions,
+    meanings: &Meanings,
+) -> Result<(String, Table, Vec<Note>), ReadError> {
+    let (mut names, mut tables): (Vec<String>, Vec<Table>) = book.sheets().map_err(decode_error)?.into_iter().unzip();
     let mut notes = Vec::new();
-    let hidden = hidden_sheets(bytes);
+    let hidden = book.hidden_sheets();
     if !hidden.is_empty() {
         notes.push(Note(format!("hidden sheets are not read: {}", listed(&hidden))));
     }
@@ -146,7 +161,9 @@ fn is_readable(table: &Table, options: &ReadOptions, meanings: &Meanings) -> boo
     let sheet = &mut Sheet::Workbook(table);
     match plan_for(sheet, options, meanings) {
         // Any text passes for a column of answers, until it is read.
-        Ok(plan) if plan.head_line == 0 || matches!(plan.layout, Layout::OneCell(_)) => read(sheet, options, meanings).is_ok(),
+        Ok(plan) if plan.head_line == 0 || matches!(plan.layout, Layout::OneCell(_)) => {
+            read(sheet, &plan, options, meanings).is_ok()
+        }
         planned => planned.is_ok(),
     }
 }

@@ -86,7 +86,7 @@ impl FileCounter {
             return Ok(None);
         }
         let found = match is_packed(bytes) {
-            true => choose_sheet(bytes, options, meanings).ok(),
+            true => choose_sheet(bytes, options, meanings).ok().map(|chosen| (chosen.table, chosen.notes)),
             false => Table::read(bytes, None).ok().map(|table| (table, Vec::new())),
         };
         let Some((table, other_sheets)) = found else { return Ok(None) };

@@ -69,6 +69,45 @@ const IDENTITIES: [&str; 9] = [
 ];
 /// Words in the heading of a column of polling stations.
 const STATIONS: [&str; 8] = ["station", "precinct", "polling", "wahllokal", "wahlbezirk", "stimmbezirk", "bureau", "mesa"];
+/// Headings of columns that differ from row to row without saying where the votes were cast. The first is that of `#`.
+const ROW_DETAILS: [&str; 25] = [
+    "",
+    "note",
+    "notes",
+    "comment",
+    "comments",
+    "remark",
+    "remarks",
+    "bemerkung",
+    "status",
+    "id",
+    "no",
+    "nr",
+    "number",
+    "row",
+    "line",
+    "index",
+    "rank",
+    "rang",
+    "share",
+    "percent",
+    "percentage",
+    "pct",
+    "prozent",
+    "anteil",
+    "elected",
+];
+
+/// Whether a heading announces such a detail.
+pub(in crate::ballots::table) fn is_a_row_detail(heading: &str) -> bool {
+    !heading.is_empty() && ROW_DETAILS.contains(&folded(heading).as_str())
+}
+
+/// Whether a column other than one of votes may say where or how they were cast. A list also has a row for each of its people.
+pub(in crate::ballots::table) fn may_explain(heading: &str, are_lists: bool) -> bool {
+    let is_about_a_person = describes_a_person(heading) || names_a_list(heading);
+    !heading.contains('%') && (are_lists || !(is_a_row_detail(heading) || is_about_a_person))
+}
 
 /// Whether a heading speaks of polling stations.
 pub(in crate::ballots::table) fn names_a_station(heading: &str) -> bool {
@@ -88,6 +127,11 @@ pub(crate) fn names_a_person(heading: &str) -> bool {
 /// Whether a heading announces family names.
 pub(in crate::ballots::table) fn names_a_family(heading: &str) -> bool {
     is_among(heading, &FAMILY_NAMES)
+}
+
+/// Whether a heading announces given, family or whole names.
+pub(in crate::ballots::table) fn names_part_of_a_name(heading: &str) -> bool {
+    names_a_person(heading) || names_a_family(heading) || is_among(heading, &GIVEN_NAMES)
 }
 
 /// Whether a column says how many candidates each list has, rather than who they are.

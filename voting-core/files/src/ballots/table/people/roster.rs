@@ -8,7 +8,7 @@ use std::collections::{HashMap, HashSet};
 use voting_count::MAX_OPTIONS;
 
 use super::super::account::Account;
-use super::headings::names_a_station;
+use super::headings::{may_explain, names_a_station};
 use crate::ballots::names::{differ_by_one_letter, key};
 use crate::ballots::{ReadError, Reason, listed};
 use crate::blt::clip;
@@ -30,6 +30,12 @@ pub(super) struct Person<'a> {
 impl Person<'_> {
     fn line(&self) -> u64 {
         self.rows.first().map_or(0, |(row, _)| row.line())
+    }
+
+    /// Whether no two of their rows are alike in these columns.
+    fn rows_differ_in(&self, columns: &[usize]) -> bool {
+        let mut seen = HashSet::<Vec<&str>>::new();
+        self.rows.iter().all(|(row, _)| seen.insert(columns.iter().map(|column| row.cell(*column)).collect()))
     }
 }
 
@@ -88,22 +94,27 @@ impl<'a> Roster<'a> {
         numbers.sort_unstable();
         let usual = numbers.get(numbers.len().saturating_sub(1) / 2).copied().unwrap_or(1);
         let has_stations = usual > 1 || head.cells().any(names_a_station);
+        let places: Vec<usize> = others.iter().copied().filter(|column| may_explain(head.cell(*column), false)).collect();
         let mut merged = Vec::new();
+        let mut doubt = None;
         for person in self.people.iter().filter(|person| person.rows.len() > 1) {
-            let cells = |row: &Row<'a>| others.iter().map(|column| row.cell(*column)).collect::<Vec<_>>();
-            let distinct: HashSet<Vec<&str>> = person.rows.iter().map(|(row, _)| cells(row)).collect();
-            let is_explained = person.rows.len() <= usual || (has_stations && distinct.len() == person.rows.len());
+            let is_explained = person.rows.len() <= usual || (has_stations && person.rows_differ_in(others));
             if !is_explained {
                 let what = format_args!("`{}` has more rows than most others, and may be two people", clip(&person.name));
-                let advice = "give each person a name of their own, or add up the rows of one person";
-                return Err(ReadError::new(Reason::Wrong, what, advice).at(person.line()));
+                let advice = "delete a row that is a copy, give each person a name of their own, or add up the rows of one person";
+                let error = ReadError::new(Reason::Wrong, what, advice).at(person.line());
+                // A copy would add to the votes of its list too. Rows from different places would not.
+                if !person.rows_differ_in(&places) {
+                    return Err(error.into_final());
+                }
+                doubt.get_or_insert(error);
             }
             merged.push(clip(&person.name));
         }
         if !merged.is_empty() {
             account.remark(format!("rows with the same name are added up: {}", listed(&merged)));
         }
-        Ok(())
+        doubt.map_or(Ok(()), Err)
     }
 
     /// Refuses two people with nearly the same name, if one of them lacks rows that the other may have.
@@ -111,6 +122,7 @@ impl<'a> Roster<'a> {
         let most = self.people.iter().map(|person| person.rows.len()).max().unwrap_or(0);
         let keys: Vec<String> = self.people.iter().map(|person| key(&person.name)).collect();
         let mut notes = 0;
+        let mut doubt = None;
         for (at, other) in self.people.iter().enumerate() {
             for (one, spelling) in self.people.iter().zip(&keys).take(at) {
                 let is_same = *spelling == keys[at];
@@ -123,7 +135,12 @@ impl<'a> Roster<'a> {
                 if one.rows.len() + other.rows.len() <= most {
                     let what = format_args!("{first} and {second} may be one person, whose votes would be split");
                     let advice = "write one person alike in every row, or give each of two people a row for every polling station";
-                    return Err(ReadError::new(Reason::Wrong, what, advice).at(other.line()));
+                    let error = ReadError::new(Reason::Wrong, what, advice).at(other.line());
+                    // A slip in the name of a list splits its votes too.
+                    if one.list != other.list {
+                        return Err(error.into_final());
+                    }
+                    doubt.get_or_insert(error);
                 }
                 if is_alike && notes < MAX_NOTES {
                     notes += 1;
@@ -131,6 +148,6 @@ impl<'a> Roster<'a> {
                 }
             }
         }
-        Ok(())
+        doubt.map_or(Ok(()), Err)
     }
 }

@@ -1,0 +1,96 @@
+//! Finds a column of a table of totals that may name the office, whatever its heading.
+//!
+//! The same candidates stand at every polling station, but each office has its own. So does each party, and only the heading tells
+//! the two apart. Under any other heading, the user has to confirm that the candidates stand against each other.
+
+use std::collections::HashMap;
+
+use voting_count::MAX_OPTIONS;
+
+use super::contests::{Contests, is_a_place, names_a_contest};
+use super::people::headings::{is_a_row_detail, names_a_list, names_a_station, names_part_of_a_name};
+use super::vocabulary::folded;
+use crate::ballots::answers::side;
+use crate::ballots::{Advice, ReadError, Reason, Setting};
+
+/// Most columns that are examined. Each is looked at in every row.
+const MAX_COLUMNS: usize = 100;
+/// Words in the heading of a column that sorts the candidates of one contest.
+const TRAITS: [&str; 8] = ["gender", "sex", "geschlecht", "sexe", "sexo", "affiliation", "result", "gewählt"];
+
+/// The groups into which one column splits the rows.
+#[derive(Default)]
+pub(super) struct Groups {
+    pub(super) column: usize,
+    first_two: Contests,
+    /// The group of the latest row, and the number of runs of rows with the same group.
+    current: String,
+    runs: usize,
+    /// The only rival in each group, and the only group of each name. It is empty if there are several.
+    rival_in: HashMap<String, String>,
+    group_of: HashMap<String, String>,
+    votes_of: HashMap<String, u64>,
+}
+
+impl Groups {
+    /// Returns one for each column that is not `taken`, unless its heading says what it has.
+    pub(super) fn of(headings: &[&str], taken: &[usize]) -> Vec<Self> {
+        let mut all = Vec::new();
+        for (column, heading) in headings.iter().enumerate().take(MAX_COLUMNS) {
+            let is_a_trait = |word: &str| TRAITS.contains(&word) || names_a_list(word);
+            let is_known = names_a_contest(heading) || names_a_station(heading) || names_part_of_a_name(heading);
+            let is_a_detail = is_a_row_detail(heading) || folded(heading).split(' ').any(is_a_trait);
+            if !taken.contains(&column) && !is_known && !is_a_detail {
+                all.push(Self { column, ..Self::default() });
+            }
+        }
+        all
+    }
+
+    /// Adds a row. `rival` is what competes for the seats: the name, or its list.
+    pub(super) fn add(&mut self, cell: &str, line: u64, name: &str, rival: &str, votes: u64) {
+        // A group may be named only in its first row.
+        if cell.contains(char::is_alphabetic) && !is_a_place(cell) && side(cell).is_none() {
+            let group = folded(cell);
+            self.runs += usize::from(group != self.current);
+            self.current = group;
+            self.first_two.add(cell, line);
+        }
+        if self.current.is_empty() || self.rival_in.len().max(self.group_of.len()) > MAX_OPTIONS {
+            return;
+        }
+        record(&mut self.rival_in, &self.current, &folded(rival));
+        let name = folded(name);
+        record(&mut self.group_of, &name, &self.current);
+        let sum = self.votes_of.entry(name).or_default();
+        *sum = sum.saturating_add(votes);
+    }
+
+    /// Returns the error for the column, if its groups look like contests.
+    pub(super) fn refusal(&self, heading: &str) -> Option<ReadError> {
+        let contested = self.rival_in.values().filter(|rival| rival.is_empty()).count();
+        // An office may have a single candidate, but then the rows are in blocks. Those of an occupation or a town are scattered.
+        let are_contests = contested == self.rival_in.len() || (contested > 0 && self.runs == self.rival_in.len());
+        // Votes decide this, because a station may have a few write-ins of its own.
+        let mut in_one = 0;
+        let mut in_several = 0;
+        for (name, votes) in &self.votes_of {
+            if self.group_of.get(name).is_some_and(String::is_empty) {
+                in_several += u128::from(*votes);
+            } else {
+                in_one += u128::from(*votes);
+            }
+        }
+        if !are_contests || in_one <= in_several {
+            return None;
+        }
+        let consequence = "with different candidates; give separate votes a file each, or confirm that this is one vote";
+        self.first_two.error(heading, consequence, Reason::Ambiguous(Setting::Candidates), Advice::NameCandidates)
+    }
+}
+
+/// Keeps the value of a key for as long as it has no other.
+fn record(values: &mut HashMap<String, String>, key: &str, value: &str) {
+    let is_only = values.get(key).is_none_or(|known| known == value);
+    values.insert(key.to_owned(), if is_only { value.to_owned() } else { String::new() });
+}
