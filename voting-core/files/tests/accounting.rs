@@ -887,3 +887,189 @@ fn a_row_for_others_keeps_its_votes_and_is_pointed_out() {
     check("", "candidate,votes\nAda,10\nBob,8\nOthers,5\n", "Ada", "line 4: `Others` is counted as one name");
     check("", "candidate,votes\nAda,10\nBob,8\nSonstige,32\n", "Sonstige", "line 4: `Sonstige` is counted as one name");
 }
+
+/// Returns the winners and the number of ballots, unless the table is refused.
+fn outcome(rules: &str, table: &str, names: &[&str]) -> Option<(String, u64)> {
+    let options = ReadOptions { candidates: names.iter().map(|name| (*name).to_owned()).collect(), ..ReadOptions::default() };
+    let source = read(&mut counter(rules), table, &options).ok()?;
+    let Ballots::Rankings(ballots) = &source.file.ballots else { panic!("{table}") };
+    Some((count_with(counter(rules), table, &options).0, ballots.iter().map(|ballot| ballot.count).sum()))
+}
+
+/// Tables of totals without their numbers: the rules, the headings of the names, the rows, and the candidates.
+const NAMES: [(&str, &str, [&str; 3], [&str; 3]); 5] = [
+    ("", "candidate", ["Ada", "Bob", "Cyd"], ["Ada", "Bob", "Cyd"]),
+    ("", "answer", ["Tea", "Coffee", "Water"], ["Tea", "Coffee", "Water"]),
+    (LISTS, "list", ["Red", "Blue", "Green"], ["Red", "Blue", "Green"]),
+    (LISTS, "list,candidate", ["Red,Ada", "Blue,Bob", "Green,Cyd"], ["Red", "Blue", "Green"]),
+    (PEOPLE, "list,candidate", ["Red,Ada", "Blue,Bob", "Green,Cyd"], ["Ada", "Bob", "Cyd"]),
+];
+/// A word that no vocabulary has.
+const WORD: &str = "Q[a-z]{2}x[a-z]{3}";
+
+/// Numbers of votes without a tie, of which none is the sum of the others.
+fn votes() -> [std::ops::Range<u64>; 3] {
+    [90..120, 50..60, 5..20]
+}
+
+/// Returns a row for each name, with `cells` before or behind it.
+fn block(cells: &str, is_first: bool, names: [&str; 3], votes: [u64; 3]) -> String {
+    let row = |(name, votes)| if is_first { format!("{cells},{name},{votes}\n") } else { format!("{name},{cells},{votes}\n") };
+    names.into_iter().zip(votes).map(row).collect()
+}
+
+fn headings(others: &str, is_first: bool, names: &str) -> String {
+    if is_first { format!("{others},{names},votes\n") } else { format!("{names},{others},votes\n") }
+}
+
+// These laws draw their words at random, and check the turnout too. Words from a list would only test the readers' own lists.
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 200, rng_seed: RngSeed::Fixed(92), failure_persistence: None, ..ProptestConfig::default() })]
+
+    #[test]
+    fn a_second_vote_is_never_added_to_the_first(
+        (rules, head, names, listed) in select(&NAMES[..]),
+        heading in WORD,
+        [one, other] in select(&[["1", "2"], ["Fees", "Sale"], ["2024", "2026"]][..]),
+        (first, second) in (votes(), votes()),
+        (is_first, has_listed) in any::<(bool, bool)>(),
+    ) {
+        let table = headings(&heading, is_first, head) + &block(one, is_first, names, first) + &block(other, is_first, names, second);
+        prop_assert_eq!(outcome(rules, &table, if has_listed { &listed } else { &[] }), None, "{}", table);
+    }
+
+    #[test]
+    fn a_place_with_the_sums_of_others_is_never_counted(
+        (rules, head, names, listed) in select(&NAMES[..]),
+        label in prop_oneof![WORD, Just("Total".to_owned())],
+        (north, south, east) in (votes(), votes(), votes()),
+        at in 0..3_usize,
+        (is_first, has_listed, has_counties) in any::<(bool, bool, bool)>(),
+    ) {
+        prop_assume!(north != south);
+        let listed: &[&str] = if has_listed { &listed } else { &[] };
+        let place = |name: &str, votes| block(&if has_counties { format!("Elm,{name}") } else { name.to_owned() }, is_first, names, votes);
+        let mut blocks = vec![place("North", north), place("South", south)];
+        if has_counties {
+            blocks.push(block("Oak,East", is_first, names, east));
+        }
+        let head = headings(if has_counties { "county,precinct" } else { "precinct" }, is_first, head);
+        let right = outcome(rules, &(head.clone() + &blocks.concat()), listed);
+        prop_assert!(right.is_some(), "{head}{}", blocks.concat());
+        blocks.insert(at, place(&label, [0, 1, 2].map(|name| north[name] + south[name])));
+        let table = head + &blocks.concat();
+        prop_assert!(outcome(rules, &table, listed).is_none_or(|found| Some(found) == right), "{table}");
+    }
+
+    #[test]
+    fn a_row_with_the_sum_changes_neither_winner_nor_turnout(
+        (rules, head, names, listed) in select(&NAMES[..3]),
+        label in prop_oneof![WORD, WORD.prop_map(|word| format!("Total {word}"))],
+        votes in votes(),
+        at in 0..5_usize,
+        (has_listed, includes_blanks) in any::<(bool, bool)>(),
+    ) {
+        let listed: &[&str] = if has_listed { &listed } else { &[] };
+        let mut rows: Vec<String> = names.iter().zip(votes).map(|(name, votes)| format!("{name},{votes}\n")).collect();
+        rows.push("Blank,4\n".to_owned());
+        let right = outcome(rules, &format!("{head},votes\n{}", rows.concat()), listed);
+        rows.insert(at, format!("{label},{}\n", votes.iter().sum::<u64>() + if includes_blanks { 4 } else { 0 }));
+        let table = format!("{head},votes\n{}", rows.concat());
+        prop_assert!(right.is_some() && outcome(rules, &table, listed).is_none_or(|found| Some(found) == right), "{table}");
+    }
+}
+
+#[test]
+fn rows_are_added_up_only_across_places() {
+    let table = |heading: &str, name: &str| format!("{heading},{name},Votes\nA,Ada,20\nA,Bob,12\nB,Ada,9\nB,Bob,23\n");
+    for name in ["Candidate", "Answer"] {
+        for heading in ["Resolution", "Item", "TOP", "Stage", "Ballot", "year", "Teller", "No"] {
+            refused("", &table(heading, name), &format!("`{heading}` has both `A` and `B`"));
+        }
+        for heading in
+            ["Polling place", "Ward", "County", "Ballot box", "Method", "Channel", "Wahlkreis", "Bureau", "Mesa", "Branch"]
+        {
+            check("", &table(heading, name), "Bob", &format!("rows are added up across `{heading}`"));
+        }
+    }
+    refused("", "Resolution,Answer,Votes\n1,For,50\n1,Against,5\n2,For,20\n2,Against,35\n", "`Resolution` has");
+    refused("", "Candidate,Branch,Votes\nAda Lark,North,12\nJohn Smith,South,9\nJohn Smith,East,4\n", "already has a row");
+    check("", "Name,Team,Vote,Votes\nAnn,A,Yes,5\nBen,A,No,2\nCy,B,Yes,3\nDi,B,No,1\n", "Yes", "not read: Name, Team");
+    check("", "Branch,Vote,Votes\nNorth,Yes,100\nSouth,Yes,100\nEast,Yes,200\nWest,No,70\n", "Yes", "across `Branch`");
+}
+
+#[test]
+fn ballots_on_several_items_are_not_added_up() {
+    let options = ReadOptions { rank_columns: vec!["Stimme".to_owned()], ..ReadOptions::default() };
+    let table = "TOP;Name;Stimme\n3;Ann;Ja\n3;Ben;Ja\n3;Cat;Ja\n4;Ann;Nein\n4;Ben;Nein\n4;Cat;Ja\n";
+    assert!(read(&mut counter(""), table, &options).is_err_and(|error| error.contains("`TOP` has both `3` and `4`")));
+    assert_eq!(count_with(counter(""), &table.replace("4;Ann", "4;Dan").replace("4;Ben", "4;Eve"), &options).0, "Ja");
+}
+
+#[test]
+fn a_total_in_any_column_is_not_counted_twice() {
+    let methods =
+        "Candidate,Method,Votes\nAda,In person,20\nAda,Mail,10\nAda,Total,30\nBob,In person,23\nBob,Mail,10\nBob,Total,34\n";
+    refused("", methods, "line 4: in `Method`, `Total` seems to repeat");
+    check("", "Candidate,Method,Votes\nAda,Total,30\nBob,Total,33\n", "Bob", "not read: Method");
+    let places = "Precinct,Candidate,Votes\nNorth,Ada,20\nNorth,Bob,10\nSouth,Ada,10\nSouth,Bob,15\nElm,Ada,30\nElm,Bob,25\n";
+    refused("", places, "`Elm` seems to repeat");
+    refused("", &format!("{places}East,Ada,4\nEast,Bob,9\n"), "`Elm` seems to repeat");
+    check("", "ward,candidate,votes\nNorth,Ada,3\nNorth,Bob,2\nSouth,Ada,3\nSouth,Bob,2\n", "Ada", "across `ward`");
+}
+
+#[test]
+fn no_kind_of_ballot_stands_as_a_candidate() {
+    let table = |label: &str| format!("Candidate,Votes\nAda,20\nBob,18\n{label},30\n");
+    for label in ["Spoiled papers", "Rejected ballot papers", "Blank/spoilt", "Blanks and spoilt", "Overvotes", "Over Votes"] {
+        check("", &table(label), "Ada", "read as an invalid vote");
+    }
+    for label in ["Blank papers", "Under Votes", "Undervotes"] {
+        check("", &table(label), "Ada", "read as a vote for nobody");
+    }
+    for (label, ballots) in [("Ballot papers not returned", 38), ("Total ballots mailed", 38), ("Informal", 68)] {
+        refused("", &table(label), &format!("`{label}` could be a name"));
+        assert_eq!(outcome("", &table(label), &["Ada", "Bob"]), Some(("Ada".to_owned(), ballots)));
+        assert_eq!(with_candidates("", &table(label), &["Ada", "Bob", label]), label);
+    }
+    for name in ["Ada Blank", "Blanka Blank", "Over Under"] {
+        check("", &table(name), name, "");
+    }
+}
+
+#[test]
+fn an_unlisted_sum_is_no_blank_ballot() {
+    let ballots = |rows: &str| outcome("", &format!("Candidate,Votes\nAda,20\nBob,12\n{rows}\n"), &["Ada", "Bob"]).unwrap().1;
+    assert_eq!(ballots("Over Votes,3\nUnder Votes,30\nTimes Cast,65"), 65);
+    assert_eq!(ballots("Informal,3\nFormal,32\nAll told,35"), 35);
+    let options = ReadOptions { candidates: vec!["Ada".to_owned(), "Bob".to_owned()], ..ReadOptions::default() };
+    let (_, notes) = count_with(counter(""), "Candidate,Votes\nAda,20\nBob,12\nCyd,7\n", &options);
+    assert!(notes.contains("`Cyd` is not on the list of candidates, and counts for nobody (7)"), "{notes}");
+    assert_eq!(outcome("method = 'approval'", "choices,count\nAda;Cyd,5\nBob,3\nAda,2\n", &["Ada", "Bob", "Cyd"]).unwrap().1, 10);
+}
+
+#[test]
+fn those_who_stayed_at_home_are_not_in_the_turnout() {
+    let table = "Candidat;Voix\nInscrits;100\nAbstentions;40\nVotants;60\nBlancs et nuls;5\nExprimés;55\nAda;30\nBob;25\n";
+    assert_eq!(outcome("", table, &[]), Some(("Ada".to_owned(), 60)));
+    check("", table, "Ada", "the abstentions are read as people who did not vote");
+    assert_eq!(outcome("", &table.replace(";60", ";100"), &[]), Some(("Ada".to_owned(), 100)));
+    refused("", &table.replace(";60", ";61"), "`Votants` is 61, but the rows add up to 100");
+    check("", "Candidate,Votes\nAda,30\nBob,25\nBallots cast,40\n", "Ada", "is 40, but the rows add up to 55");
+}
+
+#[test]
+fn independents_are_no_list() {
+    let table = "Party,Candidate,Votes\nRed,Ada,50\nRed,Bob,10\nIndependent,Cyd,35\nIndependent,Dan,33\nBlue,Eve,40\n";
+    for rules in [LISTS, PEOPLE] {
+        refused(rules, table, "line 5: the votes of everybody who is `Independent`");
+    }
+    check("method = 'dhondt'", &table.replace("Independent,Dan", "Dan,Dan"), "Ada", "");
+}
+
+#[test]
+fn a_swing_beside_the_votes_is_no_candidate() {
+    check("", "Candidate,Party,Votes,%,±\nAda,Red,120,48.0,+2.1\nBob,Blue,130,52.0,-2.1\n", "Bob", "±");
+    let chosen = ReadOptions { weight_column: Some("Votes".to_owned()), ..ReadOptions::default() };
+    assert_eq!(count_with(counter(""), "Candidate,Votes,Incumbent\nAda,50,\nBob,41,x\nCyd,7,\n", &chosen).0, "Ada");
+}

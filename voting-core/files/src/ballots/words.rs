@@ -34,6 +34,7 @@ const SKIPPED: &[&str] = &[
     "",
     "skipped",
     "undervote",
+    "undervotes",
     "blank",
     "empty",
     "nan",
@@ -44,17 +45,10 @@ const SKIPPED: &[&str] = &[
     "leer",
     "none selected",
     "blanks",
-    "blank vote",
-    "blank votes",
-    "blank ballot",
-    "blank ballots",
     "leere stimmzettel",
+    "leere stimmen",
     "blanc",
     "blancs",
-    "vote blanc",
-    "votes blancs",
-    "bulletin blanc",
-    "bulletins blancs",
     "en blanco",
     "voto en blanco",
     "votos en blanco",
@@ -124,42 +118,19 @@ const OVERVOTE: &[&str] = &["overvote", "overvoted", "over vote", "multiple mark
 /// Words for a spoilt ballot. It counts as an overvote does.
 const INVALID: &[&str] = &[
     "invalid",
-    "invalid vote",
-    "invalid votes",
-    "invalid ballot",
-    "invalid ballots",
     "spoilt",
-    "spoilt votes",
-    "spoilt ballot",
-    "spoilt ballots",
-    "spoilt papers",
     "spoiled",
-    "spoiled votes",
-    "spoiled ballot",
-    "spoiled ballots",
-    "rejected votes",
-    "rejected ballots",
-    "rejected papers",
-    "informal votes",
     "void",
+    "overvotes",
     "ungültig",
     "ungueltig",
     "ungültige",
-    "ungültige stimmen",
-    "ungültige stimmzettel",
     "nul",
     "nuls",
-    "vote nul",
-    "votes nuls",
-    "bulletins nuls",
-    "blancs et nuls",
     "nulo",
     "nulos",
-    "voto nulo",
-    "votos nulos",
     "nulle",
     "scheda nulla",
-    "schede nulle",
     "ongeldig",
     "ogiltig",
     "ogiltiga",
@@ -169,6 +140,53 @@ const INVALID: &[&str] = &[
     "nieważne",
     "głosy nieważne",
 ];
+
+/// Words for a ballot. Beside one of them, a word for blank or spoilt keeps its meaning.
+const BALLOTS: &str =
+    "vote votes ballot ballots paper papers stimme stimmen stimmzettel bulletin bulletins voto votos schede stemmen";
+const CONJUNCTIONS: &str = "and or und oder et ou y";
+/// Words that mean spoilt only beside a word for a ballot.
+const REJECTED: &str = "rejected informal";
+/// Words that suggest a number of ballots, rather than a name.
+const FIGURES: &str =
+    "ballot ballots papers votes voters stimmen stimmzettel bulletins suffrages votos papeletas voti schede stemmen";
+/// Words that suggest spoilt ballots.
+const SPOILT: &str = "rejected informal spoilt spoiled invalid ungültig ungültige nuls nulos overvotes undervotes";
+
+/// Whether a folded text has one of these words, which spaces separate.
+pub(super) fn has_word(text: &str, words: &str) -> bool {
+    text.split(' ').any(|word| words.split(' ').any(|known| known == word))
+}
+
+/// Whether a label speaks of ballots or voters, as `Ballot papers not returned` does.
+pub(super) fn speaks_of_ballots(label: &str) -> bool {
+    has_word(&folded(label), FIGURES)
+}
+
+/// Whether a label has a word for spoilt ballots, as `Rejected: unsigned` does.
+pub(super) fn speaks_of_spoiling(label: &str) -> bool {
+    has_word(&folded(label), SPOILT)
+}
+
+/// Recognizes a folded phrase such as `rejected ballot papers` or `blank spoilt`.
+fn phrase(text: &str) -> Option<Answer> {
+    let mut meaning = None;
+    let mut has_ballots = false;
+    let mut says_spoilt = false;
+    for word in text.split(' ') {
+        if has_word(word, BALLOTS) {
+            has_ballots = true;
+        } else if INVALID.contains(&word) || has_word(word, REJECTED) || word == "over" {
+            says_spoilt |= INVALID.contains(&word);
+            meaning = Some(Answer::Overvote);
+        } else if SKIPPED.contains(&word) || word == "under" {
+            meaning = meaning.or(Some(Answer::Skipped));
+        } else if !has_word(word, CONJUNCTIONS) {
+            return None;
+        }
+    }
+    meaning.filter(|_| has_ballots || says_spoilt)
+}
 
 /// Normalizes text to lower-case letters and digits, with one space between words.
 pub(super) fn folded(text: &str) -> String {
@@ -192,8 +210,12 @@ pub(super) fn answer(cell: &str) -> Option<Answer> {
         Some(Answer::Skipped)
     } else if is(NO_OPINION) {
         Some(Answer::NoOpinion)
+    } else if is(OVERVOTE) || is(INVALID) {
+        Some(Answer::Overvote)
+    } else if whole.contains(' ') {
+        phrase(&whole)
     } else {
-        (is(OVERVOTE) || is(INVALID)).then_some(Answer::Overvote)
+        None
     }
 }
 
@@ -205,7 +227,7 @@ pub(super) fn non_vote(name: &str) -> Option<NonVote> {
 
 /// Whether a cell says that the ballot is spoilt.
 pub(super) fn says_invalid(cell: &str) -> bool {
-    INVALID.contains(&folded(cell).as_str())
+    answer(cell) == Some(Answer::Overvote) && !OVERVOTE.contains(&folded(cell).as_str())
 }
 
 /// Whether an option's name says that the voter chose nothing, as `Abstain` does.

@@ -7,6 +7,8 @@ use std::collections::{BTreeSet, HashSet};
 
 use super::MAX_ITEMS_IN_NOTE;
 use super::vocabulary::folded;
+use crate::ballots::answers::side;
+use crate::ballots::names::differ_by_one_letter;
 use crate::ballots::{Note, ReadError};
 use crate::blt::clip;
 
@@ -42,6 +44,14 @@ impl Account {
 
     pub(super) fn is_listed(&self, name: &str) -> bool {
         !self.listed.is_empty() && self.listed.contains(&folded(name))
+    }
+
+    /// Whether a cell may count for a listed candidate: as a slip, a synonym, or one of several names.
+    pub(super) fn may_count(&self, cell: &str) -> bool {
+        let text = folded(cell);
+        let words = format!(" {text} ");
+        let is_meant = |name: &String| words.contains(&format!(" {name} ")) || differ_by_one_letter(&text, name);
+        self.listed.contains(&text) || side(cell).is_some() || self.listed.iter().any(is_meant)
     }
 
     /// Records a column that could change the result if it stayed unread.

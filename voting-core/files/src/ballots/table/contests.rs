@@ -1,18 +1,23 @@
 //! Refuses a table whose rows belong to several contests or rounds. Added up, they would elect somebody who has won none.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::hash::{BuildHasher as _, RandomState};
 
 use indexmap::IndexMap;
 
+use super::people::MAX_COLUMNS;
+use super::people::headings::names_a_place;
 use super::plan::{Layout, Plan};
 use super::sheet::Sheet;
 use super::subtotals::is_summary;
+use super::survey;
 use super::vocabulary::{folded, rank_in_words};
 use crate::ballots::words::non_vote;
 use crate::ballots::{Advice, ReadError, Reason};
 use crate::blt::clip;
 
+/// The lines among which voters who vote again are sought, so that a large file is not read once more.
+const MAX_SAMPLED_LINES: u64 = 10_000;
 /// Headings of a column that says which vote a row belongs to.
 const CONTESTS: [&str; 14] = [
     "contest",
@@ -69,10 +74,15 @@ impl Contests {
         }
     }
 
+    /// Adds a value, whatever it says.
+    pub(super) fn insert(&mut self, cell: &str, line: u64) {
+        self.found.entry(cell.to_owned()).or_insert_with(|| (clip(cell), line));
+    }
+
     /// Returns the error for the column, if it names more than one.
     pub(super) fn refusal(&self, heading: &str) -> Option<ReadError> {
         let advice = "put the rows of each in a file of their own, or rename the column to `station` if they are all one vote";
-        self.error(heading, "so separate votes would be added up", Reason::Wrong, advice.into())
+        self.error(heading, "so separate votes may be added up", Reason::Wrong, advice.into())
     }
 
     /// Returns an error that names both, if there are two.
@@ -92,7 +102,50 @@ pub(super) fn check(sheet: &mut Sheet<'_, '_>, plan: &Plan) -> Result<(), ReadEr
             check_column(sheet, plan, column)?;
         }
     }
+    // Where a ballot has several rows, its voter repeats anyway.
+    let Some(voter) = voter_column(plan).filter(|_| !matches!(plan.layout, Layout::Lines { .. })) else { return Ok(()) };
+    if second_votes(sheet, plan, voter, None)?.is_none() {
+        return Ok(());
+    }
+    for (column, heading) in plan.headings.iter().enumerate().take(MAX_COLUMNS) {
+        if !plan.layout.uses(column)
+            && plan.weight != Some(column)
+            && !names_a_place(heading)
+            && let Some(refusal) = second_votes(sheet, plan, voter, Some(column))?.and_then(|found| found.refusal(heading))
+        {
+            return Err(refusal);
+        }
+    }
     Ok(())
+}
+
+/// Finds out whether many voters vote again, under another value of `column` that they share. A few may do so by mistake, and a
+/// time or a serial number is not shared. Without a column, every second vote counts.
+fn second_votes(
+    sheet: &mut Sheet<'_, '_>,
+    plan: &Plan,
+    voter: usize,
+    column: Option<usize>,
+) -> Result<Option<Contests>, ReadError> {
+    let hashes = RandomState::new();
+    let mut by_voter = HashMap::new();
+    let mut values = HashSet::new();
+    let mut contests = Contests::default();
+    let mut rows = 0;
+    let mut again = 0;
+    sheet.rows(&mut |row| {
+        if row.line > plan.head_line && !plan.is_repeated_in(row) && survey::voter(row.cell(voter)).is_some() {
+            let cell = column.map_or("", |column| row.cell(column));
+            let value = hashes.hash_one(cell);
+            let earlier = by_voter.insert(hashes.hash_one(row.cell(voter)), value);
+            rows += 1;
+            again += usize::from(earlier.is_some_and(|earlier| earlier != value || column.is_none()));
+            values.insert(value);
+            contests.add(cell, row.line);
+        }
+        Ok(row.line < MAX_SAMPLED_LINES)
+    })?;
+    Ok((again > 1 && 4 * again >= rows && 2 * values.len() <= rows).then_some(contests))
 }
 
 fn check_column(sheet: &mut Sheet<'_, '_>, plan: &Plan, column: usize) -> Result<(), ReadError> {

@@ -21,6 +21,7 @@ use super::account::Account;
 use super::contests::{Contests, names_a_contest};
 use super::groups::Groups;
 use super::plan::find_column;
+use super::repeats::{Kind, Repeats};
 use super::sheet::is_fence;
 use super::subtotals::{Entry, Subtotals, is_summary};
 use super::totals::{self, VoteColumns, names_votes};
@@ -121,6 +122,8 @@ impl<'a> Columns<'a> {
             }
         }
         notes.extend(left_out.notes());
+        let taken = [self.name.as_slice(), &[self.list, votes]].concat();
+        self.check_repeats(&rows, &named, &taken, &mut account).map_err(ReadError::into_final)?;
         let persons = self.persons(&named, votes, &mut account, &mut notes);
         // The lists alone may be counted after this refusal, so it must not hide a final one.
         if let Some(line) = incomplete
@@ -129,7 +132,6 @@ impl<'a> Columns<'a> {
             return Err(ReadError::wrong(line, "this row needs both a list and a candidate"));
         }
         let persons = persons?;
-        let taken = [self.name.as_slice(), &[self.list, votes]].concat();
         if !has_listed {
             self.demand_one_group(&named, &taken, &mut account);
         }
@@ -149,6 +151,27 @@ impl<'a> Columns<'a> {
         let file = BallotFile::new(Format::CsvListTotals, candidates, Ballots::Rankings(ballots), rows.len() as u64);
         let file = BallotFile { notes, is_workbook: !self.table.is_text(), ..file };
         Ok(People { file, people, rows: order.iter().map(|at| first_rows[*at]).collect(), taken, account })
+    }
+
+    /// Refuses to add up a person's rows across anything but places. `counted` are some of the `rows`, with their votes.
+    fn check_repeats(
+        &self,
+        rows: &[Row<'a>],
+        counted: &[(Row<'a>, u64)],
+        taken: &[usize],
+        account: &mut Account,
+    ) -> Result<(), ReadError> {
+        let headings: Vec<&str> = self.head.cells().collect();
+        let mut repeats = Repeats::new(Kind::People, &headings, taken);
+        let mut counted = counted.iter().peekable();
+        for row in rows {
+            let cells: Vec<&str> = row.cells().collect();
+            repeats.locate(&cells);
+            if let Some((_, votes)) = counted.next_if(|(next, _)| next.line() == row.line()) {
+                repeats.add(row.line(), &format!("{} ({})", self.name(*row), row.cell(self.list)), *votes, &cells);
+            }
+        }
+        repeats.settle(account)
     }
 
     /// A column such as `office` may have several values only if a rule uses it as a label.
@@ -223,7 +246,7 @@ impl<'a> Columns<'a> {
         has_listed: bool,
         account: &mut Account,
     ) -> Result<Vec<Row<'a>>, ReadError> {
-        let mut subtotals = Subtotals::default();
+        let mut subtotals = Subtotals::new(false, has_listed);
         let mut blank_on_list = None;
         for row in &rows {
             let name = self.name(*row);
@@ -240,7 +263,7 @@ impl<'a> Columns<'a> {
         if let Some((line, name)) = blank_on_list {
             return Err(subtotals.refusal(line, format!("`{}` could be a person on this list, or votes for nobody", clip(&name))));
         }
-        subtotals.settle(account, has_listed)?;
+        subtotals.settle(account)?;
         rows.retain(|row| !account.is_skipped(row.line()));
         Ok(rows)
     }

@@ -37,7 +37,7 @@ pub(super) fn check(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOption
     }
     let mut on_no_list = Vec::new();
     let mut given_names = HashMap::new();
-    let mut subtotals = Subtotals::new(person.is_some());
+    let mut subtotals = Subtotals::new(person.is_some(), !options.candidates.is_empty());
     sheet.rows(&mut |row| {
         if row.line <= plan.head_line || plan.is_repeated_in(row) {
             return Ok(true);
@@ -81,18 +81,19 @@ pub(super) fn check(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOption
         }
         Ok(true)
     })?;
-    subtotals.settle(account, !options.candidates.is_empty())?;
+    subtotals.settle(account)?;
     // Only now is it known which of these rows are totals.
     for refusal in on_no_list {
         if !refusal.line.is_some_and(|line| account.is_skipped(line)) {
             return Err(refusal);
         }
     }
-    // A list has a row for each of its people, and one for the votes for the list alone.
-    if are_voters || person.is_some() {
+    // Where rows have a number of votes, `Ballot` may number the rounds.
+    let is_a_voter = |heading: String| heading != "id" && (!heading.starts_with("ballot") || heading.ends_with("id"));
+    if names_a_weight(headings[weight]) || plan.voters.iter().any(|voter| is_a_voter(folded(headings[*voter]))) {
         return Ok(());
     }
-    repeats::check(sheet, plan, (column, weight), options, account)
+    repeats::check(sheet, plan, (column, weight), person.is_some(), options, account)
 }
 
 /// Skips the rows of a roll call that say `Absent`. As votes for no listed candidate they would be blank, and count towards a quorum.

@@ -14,7 +14,8 @@ use super::vocabulary::{
     describes_the_vote, folded, is_figure_or_answer, is_remainder, is_sum_word, is_summary_label, may_be_a_name, says_absent,
 };
 use crate::ballots::answers::side;
-use crate::ballots::words::non_vote;
+use crate::ballots::irregular::is_pool;
+use crate::ballots::words::{Answer, answer, non_vote, speaks_of_ballots, speaks_of_spoiling};
 use crate::ballots::{Advice, ReadError, Reason, Setting};
 use crate::blt::clip;
 
@@ -61,6 +62,26 @@ const STATISTICS: [&str; 40] = [
     "validi",
     "geldige",
 ];
+/// Labels for the number of people who have cast a ballot.
+const TURNOUT: [&str; 6] = ["turnout", "ballots cast", "ballots returned", "votants", "votantes", "votanti"];
+/// What stands in place of a list beside somebody who has none.
+const NO_LIST: [&str; 13] = [
+    "independent",
+    "ind",
+    "no party",
+    "none",
+    "nonpartisan",
+    "unaffiliated",
+    "parteilos",
+    "unabhängig",
+    "einzelbewerber",
+    "indépendant",
+    "sans étiquette",
+    "independiente",
+    "indipendente",
+];
+/// Most sums that are sought among the rows of unlisted names. Each may include those found before.
+const MAX_UNLISTED_SUMS: usize = 5;
 /// Most labels whose votes are added up, and most rows that may be subtotals.
 pub(super) const MAX_LABELS: usize = 50_000;
 /// Most doubtful rows that get a note each.
@@ -87,6 +108,14 @@ fn subject(label: &str) -> Option<String> {
     }
     let is_filler = |word: &str| is_sum_word(word) || VOTES.contains(&word) || matches!(word, "for" | "of" | "sub" | "für");
     Some(text.split(' ').filter(|word| !is_filler(word)).collect::<Vec<_>>().join(" "))
+}
+
+fn name_or_figure(label: &str) -> String {
+    format!("`{label}` could be a name, or a figure about the whole vote")
+}
+
+fn left_out(line: u64, label: &str) -> String {
+    format!("line {line}: `{}` is left out of the turnout; if those are ballots, call it `Abstain`", clip(label))
 }
 
 /// A row of a table of totals.
@@ -126,6 +155,22 @@ pub(super) struct Subtotals {
     names: IndexSet<String>,
     /// Whether the rows are people but the candidates are their lists, so that listing the candidates decides no row.
     counts_lists: bool,
+    /// Whether the user has listed the candidates, so that no other is counted anyway.
+    has_listed: bool,
+    /// The line and label of each ordinary row whose name is not listed, and the votes for such names.
+    unlisted: Vec<(u64, String)>,
+    unlisted_votes: u64,
+    /// The line and label of the first row that speaks of ballots, but is not known to be blank, spoilt or a total.
+    figure: Option<(u64, String)>,
+    /// The line and label of the first row such as `Votants`, and the sum of the rows with that label.
+    turnout: Option<(u64, String, u64)>,
+    /// The lines such as `Abstentions`, and their sum.
+    abstention_lines: Vec<u64>,
+    abstentions: u64,
+    /// The line and list of the first row that gives a second person a list such as `Independent`.
+    pooled: Option<(u64, String)>,
+    /// Notes on the rows that are left out, although they may be ballots.
+    left_out: Vec<String>,
 }
 
 /// The ordinary rows of one list.
@@ -208,8 +253,8 @@ impl List {
 }
 
 impl Subtotals {
-    pub(super) fn new(counts_lists: bool) -> Self {
-        Self { counts_lists, ..Self::default() }
+    pub(super) fn new(counts_lists: bool, has_listed: bool) -> Self {
+        Self { counts_lists, has_listed, ..Self::default() }
     }
 
     pub(super) fn add(&mut self, entry: &Entry<'_>, account: &mut Account) -> Result<(), ReadError> {
@@ -235,6 +280,13 @@ impl Subtotals {
             }
             if let Some(label) = summary.filter(|label| entry.votes > 0 && says_absent(label)) {
                 self.absent.get_or_insert_with(|| clip(label));
+            }
+            if let Some(label) = summary.filter(|label| TURNOUT.contains(&folded(label).as_str()))
+                && entry.votes > 0
+                && (label == entry.other || !is_summary_label(entry.other))
+            {
+                let (_, first, sum) = self.turnout.get_or_insert_with(|| (entry.line, clip(label), 0));
+                *sum = sum.saturating_add(if first == label { entry.votes } else { 0 });
             }
             account.skip_row(entry.line);
             self.block = 0;
@@ -268,7 +320,34 @@ impl Subtotals {
             });
             return Ok(());
         }
+        let label = if entry.name.is_empty() { entry.list } else { entry.name };
+        let is_alone = entry.name.is_empty() || entry.list.is_empty();
+        if entry.votes > 0 && !entry.has_voter && answer(label) == Some(Answer::NoOpinion) && !account.is_listed(label) {
+            self.abstention_lines.push(entry.line);
+            self.abstentions = self.abstentions.saturating_add(entry.votes);
+        }
+        if entry.votes > 0 && !entry.has_voter && is_alone && answer(label).is_none() && !account.may_count(label) {
+            let is_a_figure = speaks_of_ballots(label) && !is_pool(label);
+            let is_spoilt = speaks_of_spoiling(label);
+            if !self.has_listed && (is_a_figure || is_spoilt) {
+                self.figure.get_or_insert_with(|| (entry.line, clip(label)));
+            } else if is_a_figure && !is_spoilt {
+                account.skip_row(entry.line);
+                self.left_out.extend((self.left_out.len() <= MAX_NOTES).then(|| left_out(entry.line, label)));
+                return Ok(());
+            } else if self.has_listed && !entry.name.is_empty() && self.unlisted.len() < MAX_LABELS {
+                self.unlisted.push((entry.line, label.to_owned()));
+                self.unlisted_votes = self.unlisted_votes.saturating_add(entry.votes);
+            }
+        }
         self.add_ordinary(entry, &labels, account.is_listed(entry.name));
+        let list = folded(entry.list);
+        if NO_LIST.contains(&list.as_str())
+            && !account.is_listed(entry.list)
+            && self.by_list.get(&list).is_some_and(|list| list.by_name.len() > 1)
+        {
+            self.pooled.get_or_insert_with(|| (entry.line, clip(entry.list)));
+        }
         Ok(())
     }
 
@@ -308,14 +387,19 @@ impl Subtotals {
         ReadError::ambiguous(Setting::Candidates, what, Advice::NameCandidatesOrCorrect).with_choices(&names).at(line)
     }
 
-    /// Skips the subtotals that add up, and refuses the rows that may or may not be one. `has_listed` says that the user has
-    /// listed the candidates, so that no other is counted anyway.
-    pub(super) fn settle(&self, account: &mut Account, has_listed: bool) -> Result<(), ReadError> {
-        let are_decided = has_listed && !self.counts_lists;
+    /// Skips the subtotals that add up, and refuses the rows that may or may not be one.
+    pub(super) fn settle(&self, account: &mut Account) -> Result<(), ReadError> {
+        let are_decided = self.has_listed && !self.counts_lists;
+        if let Some((line, list)) = &self.pooled {
+            let what = format!("the votes of everybody who is `{list}` would be added up");
+            return Err(
+                ReadError::new(Reason::Wrong, what, "give each a list of their own, or rename it if it is one list").at(*line)
+            );
+        }
         self.settle_unnamed(account)?;
-        let mut doubts = Vec::new();
+        let mut doubts = self.left_out.clone();
         // Left out, its votes would be blank, and would no longer count towards a majority or a threshold.
-        if let Some((line, label)) = self.remainder.as_ref().filter(|_| !has_listed) {
+        if let Some((line, label)) = self.remainder.as_ref().filter(|_| !self.has_listed) {
             doubts.push(format!(
                 "line {line}: `{label}` is counted as one name, and can win; if it stands for several, and wins, give each a row"
             ));
@@ -334,13 +418,11 @@ impl Subtotals {
             let what = match subject.as_ref().map(|subject| self.by_label.get(subject)) {
                 None if is_decided && is_figure_or_answer(label) => {
                     account.skip_row(*line);
-                    doubts.push(format!(
-                        "line {line}: `{label}` is left out of the turnout; if those are ballots, call it `Abstain`"
-                    ));
+                    doubts.push(left_out(*line, label));
                     continue;
                 }
                 // It is no sum, so it equals one only by chance.
-                None if is_figure_or_answer(label) => format!("`{label}` could be a name, or a figure about the whole vote"),
+                None if is_figure_or_answer(label) => name_or_figure(label),
                 None if may_be_tie => format!("`{label}` could be a total, or somebody with as many votes as the row above"),
                 None if is_a_sum || is_decided || beside.iter().any(adds_up) => {
                     account.skip_row(*line);
@@ -350,10 +432,17 @@ impl Subtotals {
                     account.skip_row(*line);
                     continue;
                 }
-                Some(_) if is_decided => continue,
-                None => format!("`{label}` could be a name, or a figure about the whole vote"),
+                Some(_) if is_decided => {
+                    if is_a_sum || speaks_of_ballots(label) {
+                        account.skip_row(*line);
+                        doubts.push(left_out(*line, label));
+                    }
+                    continue;
+                }
+                None => name_or_figure(label),
                 Some(Some(sum)) => format!("`{label}` looks like a total, but it has {votes} votes and its rows have {sum}"),
                 Some(None) if is_a_sum => format!("`{label}` could be a name, or the total of other rows, which it equals"),
+                Some(None) if speaks_of_ballots(label) || speaks_of_spoiling(label) => name_or_figure(label),
                 Some(None) => {
                     doubts.push(format!("line {line}: `{label}` is counted as a name; if it is a total, delete the row"));
                     continue;
@@ -362,18 +451,73 @@ impl Subtotals {
             let by_editing = ReadError::new(Reason::Wrong, &what, "delete the row if it is a total, or else rename it").at(*line);
             return Err(if *is_name { self.refusal(*line, what) } else { by_editing });
         }
-        if !are_decided {
+        let mut all = self.all;
+        if are_decided {
+            all = self.skip_unlisted_sums(account, &mut doubts);
+        } else {
             doubts.extend(self.settle_unknown_names()?);
+        }
+        if let Some((line, label)) = &self.figure {
+            return Err(self.refusal(*line, name_or_figure(label)));
         }
         if doubts.len() > MAX_NOTES {
             let more = doubts.split_off(MAX_NOTES).len();
             doubts.push(format!("more rows that are counted may be totals: {more}"));
         }
         doubts.extend(self.note_on_grand_total());
+        doubts.extend(self.settle_turnout(all, account)?);
         for doubt in doubts {
             account.remark(doubt);
         }
         Ok(())
+    }
+
+    /// Skips the unlisted names that have as many votes as the others. As blank ballots they would double the turnout. Returns the
+    /// votes that remain.
+    fn skip_unlisted_sums(&self, account: &mut Account, notes: &mut Vec<String>) -> u64 {
+        let mut all = self.all;
+        let for_listed = self.whole.votes.saturating_sub(self.unlisted_votes);
+        let with_blanks = self.all.saturating_sub(self.unlisted_votes);
+        let votes_of = |name: &str| self.whole.by_name.get(name).copied().unwrap_or(0);
+        for _ in 0..MAX_UNLISTED_SUMS {
+            let skipped = self.all - all;
+            let is_a_sum = |votes: u64| {
+                let others = [
+                    for_listed,
+                    with_blanks,
+                    all.saturating_sub(votes),
+                    self.whole.votes.saturating_sub(skipped.saturating_add(votes)),
+                ];
+                votes > 0 && self.whole.by_name.len() > 2 && others.contains(&votes)
+            };
+            let found = self.unlisted.iter().find(|(line, name)| !account.is_skipped(*line) && is_a_sum(votes_of(name)));
+            let Some((line, name)) = found else { break };
+            notes.push(left_out(*line, name));
+            all = all.saturating_sub(votes_of(name));
+            for (line, _) in self.unlisted.iter().filter(|(_, other)| other == name) {
+                account.skip_row(*line);
+            }
+        }
+        all
+    }
+
+    /// Compares a row such as `Votants` with `all` the votes. In French results, `Abstentions` are those who have stayed at home.
+    fn settle_turnout(&self, all: u64, account: &mut Account) -> Result<Option<String>, ReadError> {
+        let Some((line, label, turnout)) = &self.turnout else { return Ok(None) };
+        let unnamed = self.by_list.values().filter(|list| list.unnamed_votes != list.votes).map(|list| list.unnamed_votes);
+        let all = unnamed.fold(all, u64::saturating_add);
+        let what = format!("`{label}` is {turnout}, but the rows add up to {all}");
+        // A ballot may have several votes, and spoilt ones may have no row.
+        if self.abstentions == 0 || *turnout >= all {
+            return Ok((*turnout != all).then(|| format!("line {line}: {what}, which is taken as the turnout")));
+        }
+        if all - turnout != self.abstentions {
+            return Err(ReadError::new(Reason::Wrong, what, "correct it, or delete the rows that are no ballots").at(*line));
+        }
+        for line in &self.abstention_lines {
+            account.skip_row(*line);
+        }
+        Ok(Some(format!("line {line}: {what}, so the abstentions are read as people who did not vote")))
     }
 
     /// Points out a total that the rows do not give. It is no error, because it may count ballots, or include invalid ones.

@@ -15,7 +15,8 @@ use super::sheet::{Row, Sheet};
 use super::signs::Signs;
 use super::sums::Sums;
 use super::ticks::Ticks;
-use super::vocabulary::{is_figure, is_summary_label, may_be_a_name};
+use super::totals::votes;
+use super::vocabulary::{is_figure, is_summary_label, may_be_a_name, names_a_weight};
 use crate::ballots::{Advice, Best, ReadError, ReadOptions, Reason, Setting};
 use crate::blt::clip;
 
@@ -25,7 +26,7 @@ const MAX_TEXTS: usize = 50 * MAX_OPTIONS;
 /// The findings of the first pass.
 #[derive(Debug, Default)]
 pub(super) struct Survey {
-    /// For each distinct cell that names candidates, its frequency and its first line.
+    /// For each distinct cell that names candidates, its number of ballots and its first line.
     pub(super) texts: HashMap<Box<str>, (u64, u64)>,
     /// Per id column, the hashes of duplicate voters.
     pub(super) duplicates: Vec<HashSet<u64>>,
@@ -81,6 +82,7 @@ impl Survey {
         let (mut sums, mut ranks) = (Sums::new(plan), Ranks::default());
         // For `Layout::Lines`, the voter's hash for each run of adjacent rows.
         let mut begins: Vec<u64> = Vec::new();
+        let counts = plan.weight.filter(|column| !names_a_weight(&plan.headings[*column]));
         sheet.rows(&mut |row| {
             if row.line <= plan.head_line {
                 return Ok(true);
@@ -100,7 +102,8 @@ impl Survey {
                     begins.push(voter);
                 }
             }
-            survey.visit(row, &plan.layout, &mut ranks)?;
+            let ballots = counts.and_then(|column| votes(row.cell(column))).unwrap_or(1);
+            survey.visit(row, ballots, &plan.layout, &mut ranks)?;
             sums.add(row);
             Ok(true)
         })?;
@@ -147,11 +150,11 @@ impl Survey {
             .at(row.line))
     }
 
-    fn visit(&mut self, row: &Row, layout: &Layout, ranks: &mut Ranks) -> Result<(), ReadError> {
+    fn visit(&mut self, row: &Row, ballots: u64, layout: &Layout, ranks: &mut Ranks) -> Result<(), ReadError> {
         match layout {
-            Layout::Ranks(columns) => columns.iter().try_for_each(|column| self.text(row.cell(*column), row.line)),
-            Layout::OneCell(column) => self.text(row.cell(*column), row.line),
-            Layout::Lines { candidate, .. } => self.text(row.cell(*candidate), row.line),
+            Layout::Ranks(columns) => columns.iter().try_for_each(|column| self.text(row.cell(*column), row.line, ballots)),
+            Layout::OneCell(column) => self.text(row.cell(*column), row.line, ballots),
+            Layout::Lines { candidate, .. } => self.text(row.cell(*candidate), row.line, ballots),
             Layout::Candidates(columns) => {
                 self.marks(row, columns, ranks);
                 Ok(())
@@ -160,11 +163,11 @@ impl Survey {
         }
     }
 
-    fn text(&mut self, cell: &str, line: u64) -> Result<(), ReadError> {
-        if let Some((rows, _)) = self.texts.get_mut(cell) {
-            *rows += 1;
+    fn text(&mut self, cell: &str, line: u64, ballots: u64) -> Result<(), ReadError> {
+        if let Some((sum, _)) = self.texts.get_mut(cell) {
+            *sum = sum.saturating_add(ballots);
         } else if self.texts.len() < MAX_TEXTS {
-            self.texts.insert(cell.into(), (1, line));
+            self.texts.insert(cell.into(), (ballots, line));
         } else {
             let what = format_args!("the cells have more than {MAX_TEXTS} different texts, which is too many to be candidates");
             return Err(ReadError::new(Reason::TooLarge, what, Advice::NameRankColumns).at(line));

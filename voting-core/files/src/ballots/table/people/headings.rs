@@ -6,6 +6,7 @@ use super::super::cells::whole;
 use super::super::sheet::is_fence;
 use super::super::vocabulary::folded;
 use crate::ballots::ReadError;
+use crate::ballots::words::has_word;
 use crate::blt::clip;
 use crate::table::{Row, Table};
 
@@ -69,6 +70,14 @@ const IDENTITIES: [&str; 9] = [
 ];
 /// Words in the heading of a column of polling stations.
 const STATIONS: [&str; 8] = ["station", "precinct", "polling", "wahllokal", "wahlbezirk", "stimmbezirk", "bureau", "mesa"];
+/// Words in the heading of other places where votes are cast, and of ways of voting.
+const PLACES: &str = "stations precincts ward district county constituency division box booth batch tabulator machine table place \
+    location site venue centre center method channel mode counting source sprengel urne wahlart briefwahl tisch circonscription \
+    canton distrito urna casilla colegio circunscripción seggio sezione stembureau seção";
+/// Words for a place that could also be where a candidate belongs.
+const HOMES: &str = "branch chapter region area zone section department unit campus school faculty building room hall town city \
+    village parish borough municipality state province country ort stadt gemeinde land standort abteilung sektion commune ville \
+    région département municipio provincia sección comune gemeente";
 /// Headings of columns that differ from row to row without saying where the votes were cast. The first is that of `#`.
 const ROW_DETAILS: [&str; 25] = [
     "",
@@ -103,10 +112,16 @@ pub(in crate::ballots::table) fn is_a_row_detail(heading: &str) -> bool {
     !heading.is_empty() && ROW_DETAILS.contains(&folded(heading).as_str())
 }
 
-/// Whether a column other than one of votes may say where or how they were cast. A list also has a row for each of its people.
-pub(in crate::ballots::table) fn may_explain(heading: &str, are_lists: bool) -> bool {
-    let is_about_a_person = describes_a_person(heading) || names_a_list(heading);
-    !heading.contains('%') && (are_lists || !(is_a_row_detail(heading) || is_about_a_person))
+/// Whether a heading says where or how votes were cast.
+pub(in crate::ballots::table) fn names_a_place(heading: &str) -> bool {
+    let text = folded(heading);
+    let is_compound = ["bezirk", "kreis", "lokal", "vote type", "ballot type"].iter().any(|end| text.ends_with(end));
+    is_compound || has_word(&text, PLACES) || names_a_station(heading) || may_name_a_home(heading)
+}
+
+/// Whether such a heading could also say where a candidate belongs.
+pub(in crate::ballots::table) fn may_name_a_home(heading: &str) -> bool {
+    has_word(&folded(heading), HOMES)
 }
 
 /// Whether a heading speaks of polling stations.

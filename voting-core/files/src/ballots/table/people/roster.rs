@@ -8,7 +8,7 @@ use std::collections::{HashMap, HashSet};
 use voting_count::MAX_OPTIONS;
 
 use super::super::account::Account;
-use super::headings::{may_explain, names_a_station};
+use super::headings::{names_a_place, names_a_station};
 use crate::ballots::names::{differ_by_one_letter, key};
 use crate::ballots::{ReadError, Reason, listed};
 use crate::blt::clip;
@@ -94,7 +94,7 @@ impl<'a> Roster<'a> {
         numbers.sort_unstable();
         let usual = numbers.get(numbers.len().saturating_sub(1) / 2).copied().unwrap_or(1);
         let has_stations = usual > 1 || head.cells().any(names_a_station);
-        let places: Vec<usize> = others.iter().copied().filter(|column| may_explain(head.cell(*column), false)).collect();
+        let places: Vec<usize> = others.iter().copied().filter(|column| names_a_place(head.cell(*column))).collect();
         let mut merged = Vec::new();
         let mut doubt = None;
         for person in self.people.iter().filter(|person| person.rows.len() > 1) {

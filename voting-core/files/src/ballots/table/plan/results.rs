@@ -21,11 +21,14 @@ impl Table<'_> {
         if !self.has_votes() || self.columns_of(&Heading::CandidateOfLine).next().is_none() {
             return;
         }
+        let has_people = self.columns_of(&Heading::CandidateOfLine).any(|column| names_a_person(self.name(column)));
         for ((kind, name), stats) in self.kinds.iter_mut().zip(&self.head.names).zip(&self.column_stats) {
             let text = folded(name);
             // `5%` may be an option.
             let names_a_share = SHARES.contains(&text.as_str()) || (name.contains('%') && !name.contains(char::is_numeric));
-            if *kind == Heading::Other && (OUTCOMES.contains(&text.as_str()) || (names_a_share && stats.typos > 0)) {
+            // Figures such as `-2.1` are no marks, whatever their heading.
+            let has_figures = stats.typos > 0 && (names_a_share || (has_people && stats.texts > stats.numbers));
+            if *kind == Heading::Other && (OUTCOMES.contains(&text.as_str()) || has_figures) {
                 *kind = Heading::Metadata;
             }
         }
@@ -77,6 +80,9 @@ impl Table<'_> {
     /// Whether the other columns are a ballot, rather than further figures about the names in this one.
     fn has_marks_beside(&self, names: usize) -> bool {
         let is_named = self.kinds[names] == Heading::CandidateOfLine;
+        if is_named && names_a_person(self.name(names)) && self.options.weight_column.is_some() && self.has_votes() {
+            return false;
+        }
         let mut marked = self.marked_columns().filter(|column| *column != names && !(is_named && names_votes(self.name(*column))));
         // `Party` or `Name` may describe a voter, but `Candidate` does not, and no rank is higher than the number of columns.
         let are_candidates = is_named && (names_a_person(self.name(names)) || self.stats(names).has_words());
@@ -112,9 +118,9 @@ impl Table<'_> {
         let Some(ticked) = self.marked_columns().next().filter(|_| self.has_votes()) else { return Ok(()) };
         let ticked = clip(self.name(ticked));
         let people = clip(self.name(people));
-        let what = format!("`{ticked}` could be a candidate, or say something about each `{people}`; if it does, delete it");
-        let advice = Advice::NameColumns(self.head.names.clone());
-        Err(ReadError::ambiguous(Setting::CandidateColumns, what, advice).at(self.head.line))
+        let what =
+            format!("`{ticked}` could be a candidate, or say something about each `{people}`, whose votes are in another column");
+        Err(ReadError::ambiguous(Setting::WeightColumn, what, Advice::NameWeightColumn).at(self.head.line))
     }
 
     fn has_one_count(&self) -> bool {
