@@ -1004,6 +1004,9 @@ fn ballots_on_several_items_are_not_added_up() {
     let table = "TOP;Name;Stimme\n3;Ann;Ja\n3;Ben;Ja\n3;Cat;Ja\n4;Ann;Nein\n4;Ben;Nein\n4;Cat;Ja\n";
     assert!(read(&mut counter(""), table, &options).is_err_and(|error| error.contains("`TOP` has both `3` and `4`")));
     assert_eq!(count_with(counter(""), &table.replace("4;Ann", "4;Dan").replace("4;Ben", "4;Eve"), &options).0, "Ja");
+    let kiosk = format!("Saal;Name;Stimme\n{}", "A;Kim;Ja\nB;Kim;Ja\nA;Kim;Nein\n".repeat(3));
+    assert_eq!(count_with(counter(""), &kiosk, &options).0, "Ja");
+    check("", "Answer,Votes\nFor,50\nAgainst,5\nFor,20\nAgainst,35\n", "For", "line 4: `For` has several rows");
 }
 
 #[test]
@@ -1031,6 +1034,12 @@ fn no_kind_of_ballot_stands_as_a_candidate() {
         refused("", &table(label), &format!("`{label}` could be a name"));
         assert_eq!(outcome("", &table(label), &["Ada", "Bob"]), Some(("Ada".to_owned(), ballots)));
         assert_eq!(with_candidates("", &table(label), &["Ada", "Bob", label]), label);
+    }
+    refused("", &table("Rejected"), "`Rejected` could be a name");
+    for [yes, no] in
+        [["Approved", "Rejected"], ["Votes for", "Votes against"], ["Ja-Stimmen", "Nein-Stimmen"], ["Yes votes", "No votes"]]
+    {
+        assert_eq!(winners("", &format!("answer,votes\n{yes},7\n{no},12\n")).as_deref(), Some(no));
     }
     for name in ["Ada Blank", "Blanka Blank", "Over Under"] {
         check("", &table(name), name, "");

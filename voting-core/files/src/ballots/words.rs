@@ -168,6 +168,11 @@ pub(super) fn speaks_of_spoiling(label: &str) -> bool {
     has_word(&folded(label), SPOILT)
 }
 
+/// Returns a label without its words for ballots, folded: `for` of `Votes for`.
+pub(super) fn without_ballots(label: &str) -> String {
+    folded(label).split(' ').filter(|word| !has_word(word, BALLOTS)).collect::<Vec<_>>().join(" ")
+}
+
 /// Recognizes a folded phrase such as `rejected ballot papers` or `blank spoilt`.
 fn phrase(text: &str) -> Option<Answer> {
     let mut meaning = None;

@@ -11,6 +11,7 @@ use super::plan::{Layout, Plan};
 use super::sheet::Sheet;
 use super::subtotals::is_summary;
 use super::survey;
+use super::totals::names_votes;
 use super::vocabulary::{folded, rank_in_words};
 use crate::ballots::words::non_vote;
 use crate::ballots::{Advice, ReadError, Reason};
@@ -111,6 +112,7 @@ pub(super) fn check(sheet: &mut Sheet<'_, '_>, plan: &Plan) -> Result<(), ReadEr
         if !plan.layout.uses(column)
             && plan.weight != Some(column)
             && !names_a_place(heading)
+            && !names_votes(heading)
             && let Some(refusal) = second_votes(sheet, plan, voter, Some(column))?.and_then(|found| found.refusal(heading))
         {
             return Err(refusal);
@@ -128,24 +130,28 @@ fn second_votes(
     column: Option<usize>,
 ) -> Result<Option<Contests>, ReadError> {
     let hashes = RandomState::new();
-    let mut by_voter = HashMap::new();
+    let mut voters = HashSet::new();
     let mut values = HashSet::new();
+    let mut pairs = HashSet::new();
     let mut contests = Contests::default();
     let mut rows = 0;
-    let mut again = 0;
     sheet.rows(&mut |row| {
         if row.line > plan.head_line && !plan.is_repeated_in(row) && survey::voter(row.cell(voter)).is_some() {
             let cell = column.map_or("", |column| row.cell(column));
             let value = hashes.hash_one(cell);
-            let earlier = by_voter.insert(hashes.hash_one(row.cell(voter)), value);
+            let voter = hashes.hash_one(row.cell(voter));
             rows += 1;
-            again += usize::from(earlier.is_some_and(|earlier| earlier != value || column.is_none()));
+            voters.insert(voter);
             values.insert(value);
+            pairs.insert(hashes.hash_one((voter, value)));
             contests.add(cell, row.line);
         }
         Ok(row.line < MAX_SAMPLED_LINES)
     })?;
-    Ok((again > 1 && 4 * again >= rows && 2 * values.len() <= rows).then_some(contests))
+    let again = rows - voters.len();
+    // Somebody who enters the ballots of many others repeats the values too.
+    let is_explained = column.is_none() || (4 * (rows - pairs.len()) < again && 2 * values.len() <= rows);
+    Ok((again > 1 && 4 * again >= rows && is_explained).then_some(contests))
 }
 
 fn check_column(sheet: &mut Sheet<'_, '_>, plan: &Plan, column: usize) -> Result<(), ReadError> {

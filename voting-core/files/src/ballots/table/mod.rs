@@ -79,7 +79,7 @@ fn plan_for(sheet: &mut Sheet<'_, '_>, options: &ReadOptions, meanings: &Meaning
 /// Whether a row of totals with this name would be taken for a summary, or refused, unless the candidates are listed.
 #[cfg(feature = "reports")]
 pub(crate) fn may_be_a_summary(name: &str) -> bool {
-    subtotals::is_summary(name)
+    subtotals::is_summary(name) || super::words::speaks_of_ballots(name) || super::words::speaks_of_spoiling(name)
 }
 
 fn read_by(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions, meanings: &Meanings) -> Result<BallotFile, ReadError> {

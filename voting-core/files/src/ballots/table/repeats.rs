@@ -35,8 +35,10 @@ pub(super) enum Kind {
     Lists,
     /// People on lists. The roster knows which of them may have several rows.
     People,
-    /// Answers, or ballots of which several may be alike.
+    /// The totals of answers, or voters who have several votes.
     Answers,
+    /// Ballots of which several may be alike.
+    Ballots,
 }
 
 /// A column that may tell the rows of one name apart.
@@ -85,6 +87,7 @@ impl<'a> Repeats<'a> {
     pub(super) fn new(kind: Kind, headings: &[&'a str], taken: &[usize]) -> Self {
         let mut columns = vec![Column { at: None, heading: "", is_place: true, latest: "table 1".to_owned() }];
         let mut person = Vec::new();
+        let may_be_voters = matches!(kind, Kind::Answers | Kind::Ballots);
         for (at, heading) in headings.iter().copied().enumerate().take(MAX_COLUMNS) {
             // `No` may number the motions just as well as the rows.
             let is_a_detail = is_a_row_detail(heading) && !matches!(folded(heading).as_str(), "" | "id" | "no" | "nr" | "number");
@@ -92,7 +95,7 @@ impl<'a> Repeats<'a> {
                 continue;
             }
             let is_place = names_a_place(heading);
-            if describes_a_person(heading) || (names_part_of_a_name(heading) && kind != Kind::Answers) {
+            if describes_a_person(heading) || (names_part_of_a_name(heading) && !may_be_voters) {
                 person.extend(matches!(kind, Kind::Lists | Kind::People).then_some(at));
             } else if is_place || !names_votes(heading) {
                 columns.push(Column { at: Some(at), heading, is_place, latest: String::new() });
@@ -192,7 +195,7 @@ impl<'a> Repeats<'a> {
                 unknown.push(at);
             }
         }
-        if self.kind == Kind::Answers && has_owners {
+        if matches!(self.kind, Kind::Answers | Kind::Ballots) && has_owners {
             return Ok(());
         }
         for column in unknown {
@@ -218,10 +221,11 @@ impl<'a> Repeats<'a> {
 
     /// Refuses a name whose rows no place tells apart.
     fn check_copies(&self, places: &[usize], has_owners: bool, account: &mut Account) -> Result<(), ReadError> {
-        let mut rows_by_name = HashMap::<u64, u64>::new();
+        let mut rows = Sums::default();
         for row in &self.rows {
-            *rows_by_name.entry(row.name).or_default() += 1;
+            rows.add(row.name, 1);
         }
+        let rows_by_name = rows.0;
         // If only one name repeats, its branches may be where two namesakes belong.
         let are_homes = self.kind == Kind::Candidates
             && rows_by_name.len() > 1
@@ -229,7 +233,8 @@ impl<'a> Repeats<'a> {
             && places.iter().all(|place| may_name_a_home(self.columns[*place].heading));
         let Some((line, name)) = (if are_homes { &self.second } else { &self.copy }) else { return Ok(()) };
         match self.kind {
-            Kind::People | Kind::Answers => {}
+            Kind::People | Kind::Ballots => {}
+            Kind::Answers => account.remark(format!("line {line}: `{name}` has several rows, which are added up as one vote")),
             // Lists have no namesakes, and a slip would not repeat them all equally often.
             Kind::Lists if has_owners || rows_by_name.values().min() == rows_by_name.values().max() => {
                 account.remark("the rows of each list are added up".to_owned());
@@ -287,28 +292,34 @@ impl<'a> Repeats<'a> {
             let place = row.cells[column] as u64;
             let own = self.id(row, &with_place);
             let all = self.id(row, group);
-            let (sum, parts) = if only_above { (so_far[&own], rows_so_far[&own]) } else { (votes.0[&all], rows.0[&all]) };
-            if votes.0[&own].checked_mul(2) != Some(sum) {
+            let (sum, parts) = if only_above { (so_far[&own], rows_so_far[&own]) } else { (votes.of(all), rows.of(all)) };
+            if votes.of(own).checked_mul(2) != Some(sum) {
                 differing.insert(place);
             }
             names.add(place, 1);
-            // Among many places, the first two may well have the same result.
+            // A sum of several places is rarely chance. A copy of one may be, above all if there are further places below.
             if parts > 2 && row.votes > 0 {
-                evidence.add(place, MIN_UNLIKELY_VOTES / 2);
+                evidence.add(place, row.votes.max(MIN_UNLIKELY_VOTES / 2));
+            } else if !only_above {
+                evidence.add(place, row.votes);
             }
-            evidence.add(place, if parts > 2 || !only_above { row.votes } else { 0 });
         }
         self.rows.iter().find(|row| {
             let place = row.cells[column] as u64;
-            !differing.contains(&place) && names.0[&place] > 1 && evidence.0[&place] >= MIN_UNLIKELY_VOTES
+            !differing.contains(&place) && names.of(place) > 1 && evidence.of(place) >= MIN_UNLIKELY_VOTES
         })
     }
 }
 
+/// Numbers that are added up by a hash or an index.
 #[derive(Default)]
 struct Sums(HashMap<u64, u64>);
 
 impl Sums {
+    fn of(&self, id: u64) -> u64 {
+        self.0.get(&id).copied().unwrap_or(0)
+    }
+
     /// Returns the new sum.
     fn add(&mut self, id: u64, number: u64) -> u64 {
         let sum = self.0.entry(id).or_default();
@@ -333,13 +344,15 @@ pub(super) fn check(
     let kind = if has_people {
         Kind::People
     } else if plan.voters.iter().any(|voter| folded(headings[*voter]) != "id") {
-        Kind::Answers
+        Kind::Ballots
     } else if names_a_list(heading) {
         Kind::Lists
     } else if names_a_person(heading) && (has_votes || folded(heading) != "option") {
         Kind::Candidates
-    } else {
+    } else if has_votes {
         Kind::Answers
+    } else {
+        Kind::Ballots
     };
     let mut repeats = Repeats::new(kind, &headings, &[column, weight]);
     // The tables of several polling stations may follow each other, each with its headings.

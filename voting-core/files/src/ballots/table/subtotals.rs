@@ -13,9 +13,9 @@ use super::totals::VOTES;
 use super::vocabulary::{
     describes_the_vote, folded, is_figure_or_answer, is_remainder, is_sum_word, is_summary_label, may_be_a_name, says_absent,
 };
-use crate::ballots::answers::side;
+use crate::ballots::answers::{Side, side};
 use crate::ballots::irregular::is_pool;
-use crate::ballots::words::{Answer, answer, non_vote, speaks_of_ballots, speaks_of_spoiling};
+use crate::ballots::words::{Answer, answer, non_vote, speaks_of_ballots, speaks_of_spoiling, without_ballots};
 use crate::ballots::{Advice, ReadError, Reason, Setting};
 use crate::blt::clip;
 
@@ -160,8 +160,8 @@ pub(super) struct Subtotals {
     /// The line and label of each ordinary row whose name is not listed, and the votes for such names.
     unlisted: Vec<(u64, String)>,
     unlisted_votes: u64,
-    /// The line and label of the first row that speaks of ballots, but is not known to be blank, spoilt or a total.
-    figure: Option<(u64, String)>,
+    /// The line and label of the rows that speak of ballots, but are not known to be blank, spoilt or a total.
+    figures: Vec<(u64, String)>,
     /// The line and label of the first row such as `Votants`, and the sum of the rows with that label.
     turnout: Option<(u64, String, u64)>,
     /// The lines such as `Abstentions`, and their sum.
@@ -320,27 +320,40 @@ impl Subtotals {
             });
             return Ok(());
         }
+        self.add_unlike_a_sum(entry, &labels, account);
+        Ok(())
+    }
+
+    /// Adds a row whose label is not that of a sum, and records what else may be doubtful about it.
+    fn add_unlike_a_sum(&mut self, entry: &Entry<'_>, labels: &[&str], account: &mut Account) {
         let label = if entry.name.is_empty() { entry.list } else { entry.name };
         let is_alone = entry.name.is_empty() || entry.list.is_empty();
         if entry.votes > 0 && !entry.has_voter && answer(label) == Some(Answer::NoOpinion) && !account.is_listed(label) {
             self.abstention_lines.push(entry.line);
             self.abstentions = self.abstentions.saturating_add(entry.votes);
         }
-        if entry.votes > 0 && !entry.has_voter && is_alone && answer(label).is_none() && !account.may_count(label) {
+        if entry.votes > 0
+            && !entry.has_voter
+            && is_alone
+            && answer(label).is_none()
+            && !(self.has_listed && account.may_count(label))
+        {
             let is_a_figure = speaks_of_ballots(label) && !is_pool(label);
             let is_spoilt = speaks_of_spoiling(label);
-            if !self.has_listed && (is_a_figure || is_spoilt) {
-                self.figure.get_or_insert_with(|| (entry.line, clip(label)));
+            if !self.has_listed {
+                if (is_a_figure || is_spoilt) && self.figures.len() < MAX_LABELS {
+                    self.figures.push((entry.line, clip(label)));
+                }
             } else if is_a_figure && !is_spoilt {
                 account.skip_row(entry.line);
                 self.left_out.extend((self.left_out.len() <= MAX_NOTES).then(|| left_out(entry.line, label)));
-                return Ok(());
-            } else if self.has_listed && !entry.name.is_empty() && self.unlisted.len() < MAX_LABELS {
+                return;
+            } else if !entry.name.is_empty() && self.unlisted.len() < MAX_LABELS {
                 self.unlisted.push((entry.line, label.to_owned()));
                 self.unlisted_votes = self.unlisted_votes.saturating_add(entry.votes);
             }
         }
-        self.add_ordinary(entry, &labels, account.is_listed(entry.name));
+        self.add_ordinary(entry, labels, account.is_listed(entry.name));
         let list = folded(entry.list);
         if NO_LIST.contains(&list.as_str())
             && !account.is_listed(entry.list)
@@ -348,7 +361,6 @@ impl Subtotals {
         {
             self.pooled.get_or_insert_with(|| (entry.line, clip(entry.list)));
         }
-        Ok(())
     }
 
     fn add_ordinary(&mut self, entry: &Entry<'_>, labels: &[&str], is_listed: bool) {
@@ -457,7 +469,11 @@ impl Subtotals {
         } else {
             doubts.extend(self.settle_unknown_names()?);
         }
-        if let Some((line, label)) = &self.figure {
+        // `Votes for` and `Rejected` are answers if the other side has a row too.
+        let side_of = |label: &str| side(&without_ballots(label));
+        let has_side = |wanted: Side| self.names.iter().any(|name| side_of(name) == Some(wanted));
+        let is_a_motion = !self.figures.is_empty() && has_side(Side::For) && has_side(Side::Against);
+        if let Some((line, label)) = self.figures.iter().find(|(_, label)| !is_a_motion || side_of(label).is_none()) {
             return Err(self.refusal(*line, name_or_figure(label)));
         }
         if doubts.len() > MAX_NOTES {
