@@ -61,6 +61,11 @@ pub(super) fn with_options(advice: &Advice) -> String {
             "if `{column}` has each voter's number of votes, say --weight-column '{column}' --weighted; otherwise {}",
             with_options(other)
         ),
+        Advice::WeighByOneOr(columns, other) => format!(
+            "if one of {} has each voter's number of votes, name it with --weight-column and say --weighted; otherwise {}",
+            listed(columns),
+            with_options(other)
+        ),
         other => other.to_string(),
     }
 }

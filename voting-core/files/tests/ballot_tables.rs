@@ -341,14 +341,15 @@ fn endless_rows_and_crowds_are_refused_at_once() {
     assert_eq!(refused("", &by(InstantRunoff)).reason, Reason::Unknown);
 }
 
-/// Builds a workbook from lines of text. A row that begins with `(` is hidden, and a cell that begins with `~` is struck through.
-fn formatted(text: &str) -> Vec<u8> {
+/// Builds a workbook from lines of text. A row that begins with `(` is hidden, and a cell that begins with `~` is struck through,
+/// up to the next `~`.
+pub(crate) fn formatted(text: &str) -> Vec<u8> {
     let mut rows = Vec::new();
     for (number, line) in (1..).zip(text.lines()) {
         rows.push(format!(r#"<row r="{number}" hidden="{}">"#, line.starts_with('(')));
         for (column, cell) in ('A'..='Z').zip(line.trim_start_matches('(').split(',')) {
             let look = if cell.starts_with('~') { "<rPr><strike/></rPr>" } else { "" };
-            let cell = cell.trim_start_matches('~');
+            let cell = cell.trim_start_matches('~').replace('~', "</t></r><r><t>");
             rows.push(format!(r#"<c r="{column}{number}" t="inlineStr"><is><r>{look}<t>{cell}</t></r></is></c>"#));
         }
         rows.push("</row>".to_owned());

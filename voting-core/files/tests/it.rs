@@ -20,5 +20,6 @@ mod rule_examples;
 mod rules_files;
 mod shares;
 mod sheets;
+mod single_ballots;
 mod support;
 mod syntax;

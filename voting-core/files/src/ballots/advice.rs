@@ -69,6 +69,8 @@ pub enum Advice {
     EndAtRepeats,
     /// Name this column as the voters' weights if it has them, or else follow the other advice. It is given by heading or number.
     WeighByOr(String, Box<Self>),
+    /// The same, where several columns have numbers.
+    WeighByOneOr(Vec<String>, Box<Self>),
 }
 
 impl fmt::Display for Advice {
@@ -106,6 +108,13 @@ impl fmt::Display for Advice {
             Self::EndAtRepeats => f.write_str("the later rank is ignored, unless the rules end the ballot there"),
             Self::WeighByOr(column, other) => {
                 write!(f, "if `{column}` has each voter's number of votes, name it as the column of weights; otherwise {other}")
+            }
+            Self::WeighByOneOr(columns, other) => {
+                write!(
+                    f,
+                    "if one of {} has each voter's number of votes, name it as the column of weights; otherwise {other}",
+                    listed(columns)
+                )
             }
         }
     }

@@ -10,6 +10,8 @@ pub struct Meanings {
     pub best: Option<Best>,
     /// Whether each voter says yes, no or nothing for each candidate.
     pub(crate) are_answers: bool,
+    /// Whether the count is weighted, so that a table's weights must not stay unread.
+    pub(crate) is_weighted: bool,
 }
 
 impl Meanings {

@@ -57,7 +57,7 @@ pub(crate) use irregular::is_pool;
 pub(crate) use non_votes::has_non_votes;
 #[cfg(feature = "reports")]
 pub(crate) use table::may_be_a_summary;
-pub(crate) use table::{Account, people};
+pub(crate) use table::{Account, check_formatting, people};
 
 /// A text format's detector and reader.
 type TextFormat = (fn(&str) -> bool, fn(&mut dyn BufRead, &ReadOptions) -> Result<BallotFile, ReadError>);

@@ -14,6 +14,8 @@ const ADVICE: [Advice; 5] =
 const UNLISTED: &str = " is not on the list of candidates, and counts for nobody";
 const AGAINST_ALL: &str = "ballots that say no and never yes are listed as blank: ";
 const SAME_ANSWER: &str = " seem to be the same answer, but only a motion adds them up";
+/// Follows the headings of columns that are taken for ranks, although they may be equal votes.
+pub(super) const GUESSED_RANKS: &str = " are read as a voter's choices, in this order";
 
 /// A warning for the user about something that the reader skipped, assumed or noticed. Programs ask for its [`Note::finding`].
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -66,6 +68,12 @@ impl Note {
     pub(super) fn with_advice(observation: impl fmt::Display, advice: &Advice) -> Self {
         debug_assert!(ADVICE.contains(advice), "`finding` finds it again");
         Self::from(Finding::Other { observation: &observation.to_string(), advice: Some(advice.clone()) })
+    }
+
+    /// Whether it says that the ranks may be several equal votes.
+    #[cfg(feature = "reports")]
+    pub(crate) fn has_guessed_ranks(&self) -> bool {
+        self.0.ends_with(GUESSED_RANKS)
     }
 
     /// Returns what the note says. Only its fixed beginning or end decides, so a candidate's name cannot pose as a finding.

@@ -40,7 +40,7 @@ pub enum FileCountError {
     #[error("some ballots say no and never yes; this majority would leave them out as blank, although they are votes against")]
     AgainstAll,
     /// Some ballots mark several candidates, as there are several seats, and no rule says whether they may.
-    #[error("some ballots mark several candidates for the {seats} seats; plurality allows one mark, so they would be invalid")]
+    #[error("some ballots mark several candidates for the {seats} seats; plurality allows one mark, so votes would be lost")]
     SeveralMarks {
         /// Number of seats.
         seats: u16,

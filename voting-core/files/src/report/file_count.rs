@@ -55,7 +55,7 @@ impl Source {
         self.count_by(rules, true, |ballots, rules| Ok(ballots.count(rules)?))
     }
 
-    /// Refuses to discard ballots as invalid that would be valid if a voter had a vote for each seat.
+    /// Refuses to discard ballots, or their later columns, that would count if a voter had a vote for each seat.
     pub(super) fn check_single_marks(&self, rules: &Rules) -> Result<()> {
         let seats = rules.seats.or(self.file.seats).unwrap_or(1);
         let Ballots::Rankings(ballots) = &self.file.ballots else { return Ok(()) };
@@ -63,7 +63,11 @@ impl Source {
             return Ok(());
         }
         let withdrawn = self.withdrawn_options(rules);
+        let may_be_marks = self.file.notes.iter().any(Note::has_guessed_ranks);
         for ballot in ballots {
+            if may_be_marks && ballot.ranking.options().filter(|option| !withdrawn.contains(option)).count() > 1 {
+                return Err(FileCountError::SeveralMarks { seats });
+            }
             // Plurality reads the first rank that has anybody who stands.
             for tier in ballot.ranking.tiers().take_while(|tier| !tier.is_overvoted()) {
                 let marks = tier.options().filter(|option| !withdrawn.contains(option)).count();

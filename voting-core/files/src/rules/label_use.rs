@@ -9,7 +9,7 @@ use voting_count::internal::{Cause, Message};
 use voting_count::text::join_with_and;
 
 use super::RulesFile;
-use super::spellings::{key, labels_of_rules, used_labels};
+use super::spellings::{foreign_list_label, key, labels_of_rules, used_labels};
 use crate::english::message;
 use crate::syntax::words::{cut, nearest};
 
@@ -80,6 +80,7 @@ impl RulesFile {
     #[must_use]
     pub fn note_on_unused_labels(&self, table: &[Labelled]) -> Option<String> {
         let mut seen: BTreeSet<String> = used_labels(&self.bylaws).iter().map(|label| key(label)).collect();
+        seen.extend(foreign_list_label(&self.bylaws, table).map(str::to_owned));
         let given = self.bylaws.candidates.iter().chain(table).flat_map(|candidate| candidate.labels.keys());
         let mut unused = Vec::new();
         for label in given.clone() {

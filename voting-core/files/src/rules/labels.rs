@@ -9,16 +9,19 @@ use voting_count::{MAX_OPTIONS, MAX_TITLE_BYTES};
 
 use super::spellings::{Spellings, key};
 use super::{RulesFileError, dates};
+use crate::ballots::people::headings::position_column;
 use crate::ballots::people::{MAX_COLUMNS, MAX_TITLE_ROWS, by_position, list_column, name_columns, names_a_person, note_on_order};
-use crate::ballots::{Account, Note};
+use crate::ballots::{Account, Note, ReadError, Reason, check_formatting};
 use crate::blt::clip;
 use crate::english::message;
-use crate::table::{Row, Table};
+use crate::table::{Row, Table, Workbook};
 
 /// The largest table of labels: a workbook with a thousand candidates and their statements.
 pub const MAX_LABELS_BYTES: usize = 4 * 1024 * 1024;
 /// What people write where a label has no value.
 const NO_VALUE: [&str; 6] = ["", "-", "–", "—", "?", "n/a"];
+/// Words in the heading of a column that may number the people of a list.
+const ORDERS: [&str; 9] = ["no", "nr", "n°", "number", "nummer", "rank", "rang", "order", "reihenfolge"];
 /// What people write for "the same as above".
 const DITTO: [&str; 7] = ["\"", "''", "”", "〃", "ditto", "dito", "idem"];
 
@@ -74,12 +77,50 @@ pub fn read_labels_with_notes(bytes: &[u8]) -> Result<(Vec<Labelled>, Vec<Note>)
     let order = by_position(head, &rows, list_column(head, "list")).map_err(|error| {
         RulesFileError::new(message!("flaw-position").with("error", &error.what)).at(error.line.unwrap_or(head.line()))
     })?;
+    check_row_order(head, &rows).map_err(|error| refusal(&error))?;
     let mut notes = notes(&table, head, &rows, &used);
     notes.extend(note_on_order(head, &rows, &order).map(Note));
-    if !table.is_text() && Table::sheets(bytes).is_ok_and(|sheets| sheets.len() > 1) {
-        notes.push(Note("only the first sheet is read".to_owned()));
+    if let Ok(mut book) = Workbook::open(bytes) {
+        let sheets = book.sheets().unwrap_or_default();
+        if let Some((first, _)) = sheets.first() {
+            notes.extend(check_formatting(&mut book, first).map_err(|error| refusal(&error))?);
+        }
+        if sheets.len() > 1 {
+            notes.push(Note("only the first sheet is read".to_owned()));
+        }
     }
     Ok((order.into_iter().map(|at| people[at].clone()).collect(), notes))
+}
+
+fn refusal(error: &ReadError) -> RulesFileError {
+    let cause = message!("flaw-table").with("error", format!("{}; {}", error.what, error.advice));
+    RulesFileError::new(cause).at(error.line.unwrap_or(1))
+}
+
+/// Refuses a column such as `No.` that may put the people of a list in another order than their rows do.
+fn check_row_order(head: Row<'_>, rows: &[Row<'_>]) -> Result<(), ReadError> {
+    let Some(list) = list_column(head, "list").filter(|_| position_column(head, rows).is_none()) else { return Ok(()) };
+    // Each person who is not the first on their list, with the one above them.
+    let mut neighbours = Vec::new();
+    for (at, row) in rows.iter().enumerate().filter(|(_, row)| !row.cell(list).is_empty()) {
+        neighbours.extend(rows[..at].iter().rfind(|above| above.cell(list) == row.cell(list)).map(|above| (above, row)));
+    }
+    for (column, heading) in head.cells().enumerate() {
+        let text = heading.to_lowercase();
+        // Higher numbers identify people, and do not place them.
+        let place =
+            |row: &Row<'_>| row.cell(column).trim_end_matches('.').parse::<usize>().ok().filter(|place| *place <= rows.len());
+        let is_named = text == "#" || text.split([' ', '.', '-']).any(|word| ORDERS.contains(&word));
+        if !is_named || neighbours.iter().any(|(above, row)| place(above).is_none() || place(row).is_none()) {
+            continue;
+        }
+        if let Some((_, row)) = neighbours.iter().find(|(above, row)| place(above) > place(row)) {
+            let what = format_args!("`{}` puts a list in another order than its rows do", clip(heading));
+            let advice = "call the column `position` if it gives the order, or else delete it";
+            return Err(ReadError::new(Reason::Wrong, what, advice).at(row.line()));
+        }
+    }
+    Ok(())
 }
 
 /// Accounts for what is not among the `rows` and the `used` columns.

@@ -39,15 +39,30 @@ fn narrow(letter: char) -> char {
     }
 }
 
+/// Returns the heading that a table has for `list` in another language, unless a rule uses that heading itself.
+pub(super) fn foreign_list_label(bylaws: &Bylaws, rows: &[Labelled]) -> Option<&'static str> {
+    let used = used_labels(bylaws);
+    let is_used = |word: &str| used.iter().any(|label| key(label) == word);
+    let is_given = |word: &str| rows.iter().any(|row| row.get(word).is_some());
+    if !is_used("list") || is_given("list") {
+        return None;
+    }
+    ["liste", "lista", "lijst", "wahlvorschlag"].into_iter().find(|word| is_given(word) && !is_used(word))
+}
+
 impl RulesFile {
     /// Adds the rows of a table of labels, which override what the file says of the same people. Labels are public, so only those
     /// that the rules use are kept: set the rules first.
     pub fn add_labels(&mut self, rows: Vec<Labelled>) {
         let mut used: Vec<String> = used_labels(&self.bylaws).iter().map(|label| key(label)).collect();
         used.extend(misspelt_headings(&self.bylaws, &rows));
+        let list = foreign_list_label(&self.bylaws, &rows);
         let candidates = &mut self.bylaws.candidates;
         let stated: HashMap<String, usize> = candidates.iter().map(|candidate| key(&candidate.name)).zip(0..).collect();
         for mut row in rows {
+            if let Some(name) = list.and_then(|label| row.labels.remove(label)) {
+                row.labels.insert("list".to_owned(), name);
+            }
             row.labels.retain(|label, _| used.contains(&key(label)));
             match stated.get(&key(&row.name)).and_then(|at| candidates.get_mut(*at)) {
                 Some(known) => {

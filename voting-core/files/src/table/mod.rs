@@ -49,6 +49,8 @@ pub struct Table {
     hidden: Vec<Range<u32>>,
     /// The indexes of the cells that are struck through, in order.
     struck: Vec<usize>,
+    /// The same for those in which a run of text is.
+    corrected: Vec<usize>,
 }
 
 /// A row's line number and the index of its first cell.
@@ -257,6 +259,11 @@ impl<'a> Row<'a> {
     #[must_use]
     pub fn is_struck(&self, at: usize) -> bool {
         at < self.len() && self.table.struck.binary_search(&(self.first + at)).is_ok()
+    }
+
+    /// Whether any of a cell's text is struck through, such as a digit that has been corrected.
+    pub(crate) fn has_struck_text(&self, at: usize) -> bool {
+        self.is_struck(at) || (at < self.len() && self.table.corrected.binary_search(&(self.first + at)).is_ok())
     }
 
     /// Returns the cells.

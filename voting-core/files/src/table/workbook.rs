@@ -208,7 +208,10 @@ impl<'a> Book<'a> {
                     let style = cells.styles().get(id).filter(|_| is_formatted);
                     let look = style.map(|style| &*styles.entry(id).or_insert_with(|| look_of(style)));
                     let mut shown = Shown::of_ref(&cell, look);
-                    shown.is_struck |= looks.contains_key(&shown.place);
+                    if let Some(runs) = looks.get(&shown.place) {
+                        shown.is_struck |= runs.is_struck;
+                        shown.has_struck_run = true;
+                    }
                     Ok(Some(shown))
                 })
             }
@@ -228,6 +231,7 @@ struct Shown {
     place: (u32, u32),
     text: String,
     is_struck: bool,
+    has_struck_run: bool,
 }
 
 impl Shown {
@@ -237,7 +241,8 @@ impl Shown {
             (Data::Int(number), Some(format)) => format.show(*number as f64),
             _ => display(value),
         };
-        Self { place, text, is_struck: look.is_some_and(|look| look.is_struck) }
+        let has_struck_run = look.is_some_and(|look| look.has_struck_run);
+        Self { place, text, is_struck: look.is_some_and(|look| look.is_struck), has_struck_run }
     }
 
     fn of_ref(cell: &Cell<DataRef<'_>>, look: Option<&Look>) -> Self {
@@ -258,7 +263,7 @@ fn of_range(range: &Range<Data>, looks: &HashMap<(u32, u32), Look>) -> Result<Ta
 fn fill(mut next: impl FnMut() -> Result<Option<Shown>, TableError>) -> Result<Table, TableError> {
     let mut table = Table::default();
     let (mut row, mut column) = (None, 0);
-    while let Some(Shown { place: (at, place), text, is_struck }) = next()? {
+    while let Some(Shown { place: (at, place), text, is_struck, has_struck_run }) = next()? {
         if text.is_empty() {
             continue;
         }
@@ -275,6 +280,9 @@ fn fill(mut next: impl FnMut() -> Result<Option<Shown>, TableError>) -> Result<T
         }
         if is_struck && !trimmed(&text).is_empty() {
             table.struck.push(table.ends.len());
+        }
+        if has_struck_run {
+            table.corrected.push(table.ends.len());
         }
         table.push(&text)?;
         column = place + 1;

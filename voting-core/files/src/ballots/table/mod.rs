@@ -24,6 +24,7 @@ mod repeats;
 mod results;
 mod sheet;
 mod signs;
+mod states;
 mod subtotals;
 mod sums;
 mod survey;
@@ -42,6 +43,7 @@ use self::sheet::{Row, Sheet};
 use self::survey::{Survey, voter};
 use self::totals::names_votes;
 use self::vocabulary::names_a_weight;
+pub(crate) use self::workbook::check_formatting;
 pub(super) use self::workbook::read_workbook;
 use super::advice::{MAKE_WHOLE, has_decimals};
 use super::input::Input;
@@ -89,6 +91,7 @@ fn read_by(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions, meanin
     results::check(sheet, plan, options, &mut account)?;
     results::skip_absent_voters(sheet, plan, options, &mut account)?;
     let survey = Survey::of(sheet, plan, options, &mut account)?;
+    states::note(sheet, plan, &mut account)?;
     let duplicates = vec![HashMap::new(); plan.voters.len()];
     let mut ballots = Rows { sheet, plan, survey: &survey, account: &mut account, duplicates };
     let mut file = match &plan.layout {
@@ -103,7 +106,7 @@ fn read_by(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions, meanin
     };
     file.notes.extend(ballots.duplicate_notes());
     account.close(&mut file.notes);
-    file.notes.splice(..0, plan.note.clone());
+    file.notes.splice(..0, plan.notes.clone());
     file.seats = file.seats.or(plan.seats);
     Ok(file)
 }
@@ -144,6 +147,8 @@ impl Rows<'_, '_, '_> {
         {
             doubtful_weights = Some(column);
         }
+        let may_weigh_voters = doubtful_weights;
+        let mut weightless = 0_u64;
         sheet.rows(&mut |row| {
             if row.line <= plan.head_line || account.is_skipped(row.line) {
                 return Ok(true);
@@ -170,9 +175,14 @@ impl Rows<'_, '_, '_> {
                 account.remark(format!("line {}: `{cell}` is read as {count}; if it has decimals, {MAKE_WHOLE}", row.line));
                 doubtful_weights = None; // one note is enough
             }
+            weightless += u64::from(count == 0);
             visit(row, count)?;
             Ok(true)
-        })
+        })?;
+        if let Some(column) = may_weigh_voters.filter(|_| weightless > 0) {
+            account.remark(format!("rows that count for nothing, because `{}` is 0: {weightless}", plan.headings[column]));
+        }
+        Ok(())
     }
 
     /// Returns notes on duplicate voters. All their ballots count: only the organiser knows whether one replaces another.
@@ -214,6 +224,8 @@ fn weight(row: &Row, column: usize, headings: &[String]) -> Result<u64, ReadErro
             let what = format!("field {field}: `{}` is not a number of ballots", crate::blt::clip(cell));
             let advice = if has_decimals(cell) {
                 MAKE_WHOLE.to_owned()
+            } else if cell.contains(['%', '/']) {
+                "write each weight as a whole number, without `%` or a denominator".to_owned()
             } else {
                 format!("correct it, or say which column has it, if not `{}`", headings[column])
             };

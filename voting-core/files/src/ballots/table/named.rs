@@ -10,8 +10,9 @@ use super::super::answers::{listed_synonym, side, side_among};
 use super::super::collector::RankingCollector;
 use super::super::irregular::is_redacted;
 use super::super::names::Names;
+use super::super::note::GUESSED_RANKS;
 use super::marks::append_rank;
-use super::vocabulary::{Answer, answer, folded, says_invalid};
+use super::vocabulary::{Answer, answer, folded, names_an_order, says_invalid};
 use super::{Rows, Survey};
 use crate::ballots::{Advice, BallotFile, Ballots, Format, Note, ReadError, ReadOptions, Setting, listed};
 use crate::blt::clip;
@@ -20,6 +21,11 @@ use crate::blt::clip;
 const SEPARATORS: [char; 6] = ['\n', '|', ';', ',', '/', '&'];
 /// Most cells with a line break that get a note each.
 const MAX_LINE_BREAK_NOTES: usize = 5;
+
+/// Most commas within one name.
+const MAX_COMMAS: usize = 3;
+/// In this many ballots, it is no chance that two parts of a list only occur together.
+const BALLOTS_BEYOND_CHANCE: u32 = 4;
 
 /// The meaning of a cell.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -141,6 +147,9 @@ fn is_wrapped(text: &str, unbroken: &HashSet<String>) -> bool {
 fn parts<'t>(text: &'t str, separator: Option<char>, alone: &HashSet<&str>, names: &Names) -> Vec<&'t str> {
     let split =
         |separator: char| -> Vec<&'t str> { text.split(separator).map(str::trim).filter(|part| !part.is_empty()).collect() };
+    if separator == Some(',') {
+        return between_commas(text, &|name| names.knows(name));
+    }
     if let Some(separator) = separator {
         return split(separator);
     }
@@ -154,9 +163,55 @@ fn parts<'t>(text: &'t str, separator: Option<char>, alone: &HashSet<&str>, name
     vec![text]
 }
 
+/// Splits a cell at the commas that are not within a known name, such as `Lark, Ada`.
+fn between_commas<'t>(text: &'t str, is_known: &dyn Fn(&str) -> bool) -> Vec<&'t str> {
+    let mut parts = Vec::new();
+    let mut rest = text;
+    while !rest.is_empty() {
+        let mut end = rest.find(',').unwrap_or(rest.len());
+        for (at, _) in rest.match_indices(',').chain([(rest.len(), "")]).take(MAX_COMMAS + 1) {
+            if is_known(rest[..at].trim()) {
+                end = at;
+            }
+        }
+        parts.extend(Some(rest[..end].trim()).filter(|part| !part.is_empty()));
+        rest = rest.get(end + 1..).unwrap_or_default();
+    }
+    parts
+}
+
+/// Finds two parts of comma-separated lists that only ever occur side by side, as the halves of `Lark, Ada` do.
+fn inseparable_pair(survey: &Survey) -> Option<&str> {
+    // The number of ballots with each part, and with each pair of neighbours.
+    let mut ballots = HashMap::<&str, u32>::new();
+    let mut are_all_pairs = true;
+    for (text, (rows, _)) in survey.texts.iter().filter(|(text, _)| answer(text).is_none()) {
+        are_all_pairs &= text.matches(',').count() % 2 == 1;
+        let mut previous = None;
+        let mut start = 0;
+        for part in text.split(',') {
+            let end = start + part.len();
+            for key in previous.map(|previous| &text[previous..end]).into_iter().chain([part]) {
+                let times = ballots.entry(key.trim()).or_default();
+                *times = times.saturating_add(u32::try_from(*rows).unwrap_or(u32::MAX));
+            }
+            previous = Some(start);
+            start = end + 1;
+        }
+    }
+    let least = if are_all_pairs { 2 } else { BALLOTS_BEYOND_CHANCE };
+    let is_inseparable = |pair: &str, times: u32| pair.split(',').all(|part| ballots.get(part.trim()) == Some(&times));
+    let pairs = ballots.iter().filter(|(pair, times)| **times >= least && pair.contains(',') && is_inseparable(pair, **times));
+    pairs.map(|(pair, _)| *pair).min()
+}
+
 /// Reads a table with one column per rank.
 pub(super) fn ranks(rows: &mut Rows<'_, '_, '_>, columns: &[usize], options: &ReadOptions) -> Result<BallotFile, ReadError> {
-    let index = CellIndex::of(rows.survey, options, None)?;
+    let mut index = CellIndex::of(rows.survey, options, None)?;
+    let headings: Vec<String> = columns.iter().map(|column| rows.plan.headings[*column].clone()).collect();
+    if options.method == Some(CountMethodId::Plurality) && columns.len() > 1 && !names_an_order(&headings[0]) {
+        index.notes.push(Note(format!("{}{GUESSED_RANKS}", listed(&headings))));
+    }
     let (mut ballots, mut ranking) = (RankingCollector::new(options.one_by_one), RankingWriter::default());
     let mut named: Vec<u16> = Vec::new();
     rows.each(&mut |row, count| {
@@ -232,7 +287,7 @@ fn separator(survey: &Survey, options: &ReadOptions) -> Result<Option<char>, Rea
     }
     let listed = |part: &str| options.candidates.iter().any(|name| name.trim() == part);
     if !options.candidates.is_empty() {
-        let has_lists = texts().any(|text| !listed(text) && text.split(',').all(|part| listed(part.trim())));
+        let has_lists = texts().any(|text| !listed(text) && between_commas(text, &listed).into_iter().all(listed));
         return Ok(has_lists.then_some(','));
     }
     // Items of lists recur in different cells; parts of a name do not.
@@ -244,11 +299,12 @@ fn separator(survey: &Survey, options: &ReadOptions) -> Result<Option<char>, Rea
     let parts_of = |text: &str| text.split(',').map(|part| within.get(part.trim()).copied().unwrap_or(0)).collect::<Vec<_>>();
     let lists: Vec<bool> =
         texts().filter(|text| text.contains(',')).map(|text| parts_of(text).iter().all(|times| *times > 1)).collect();
+    let pair = inseparable_pair(survey);
     match lists.iter().filter(|is_list| **is_list).count() {
         0 if texts().all(|text| text.matches(',').count() == 1) && lists.len() > 1 => Ok(None),
-        lists_found if lists_found * 2 >= lists.len() && lists_found > 0 => Ok(Some(',')),
+        lists_found if lists_found * 2 >= lists.len() && lists_found > 0 && pair.is_none() => Ok(Some(',')),
         _ => {
-            let example = texts().find(|text| text.contains(',')).unwrap_or_default();
+            let example = pair.or_else(|| texts().find(|text| text.contains(','))).unwrap_or_default();
             let what = format!("`{example}` could be one name or several");
             Err(ReadError::ambiguous(Setting::Candidates, what, Advice::NameCandidates))
         }

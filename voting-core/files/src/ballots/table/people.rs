@@ -1,6 +1,6 @@
 //! Tables with a row for each person on a list, and their total of votes: `list;candidate;votes`.
 
-pub(super) mod headings;
+pub(crate) mod headings;
 mod left_out;
 mod roster;
 

@@ -2,6 +2,7 @@
 
 mod questions;
 mod results;
+mod weights;
 
 use indexmap::IndexSet;
 use voting_count::text::tidied;
@@ -20,6 +21,11 @@ use crate::blt::clip;
 
 /// Most columns: enough for a grid of every candidate with several ranks, and metadata.
 const MAX_COLUMNS: usize = 16 * MAX_OPTIONS;
+/// Words for a voter, in headings such as `Judge 1`.
+const JUDGES: [&str; 7] = ["judge", "juror", "jury", "juré", "juez", "reviewer", "voter"];
+/// Headings above what such voters judge.
+const ENTRIES: [&str; 9] =
+    ["entry", "entries", "entrant", "contestant", "competitor", "applicant", "project", "proposal", "beitrag"];
 
 /// The role of each column of a table.
 #[derive(Debug, Clone)]
@@ -37,8 +43,8 @@ pub(super) struct Plan {
     pub(super) seats: Option<u16>,
     /// Whether any heading is typical of ballot exports.
     pub(super) has_known_heading: bool,
-    /// Says where the ballots begin, unless that is obvious.
-    pub(super) note: Option<Note>,
+    /// Say where the ballots begin and where their weights are, unless that is obvious.
+    pub(super) notes: Vec<Note>,
 }
 
 /// The arrangement of the votes in a table.
@@ -160,10 +166,12 @@ struct Table<'a> {
     has_scale: bool,
     /// Whether the ballot is known to have yes and no for each candidate.
     are_answers: bool,
+    /// Whether the user says that the voters have weights.
+    is_weighted: bool,
 }
 
 pub(super) fn plan(rows: &[Row], options: &ReadOptions, meanings: &Meanings) -> Result<Plan, ReadError> {
-    let Meanings { best, are_answers } = *meanings;
+    let Meanings { best, are_answers, is_weighted } = *meanings;
     let head = Head::of(rows, &options.candidates)?;
     let below: Vec<&Row> = rows
         .iter()
@@ -180,7 +188,7 @@ pub(super) fn plan(rows: &[Row], options: &ReadOptions, meanings: &Meanings) -> 
     let kinds = head.names.iter().map(|name| Heading::of(name)).collect();
     let column_stats = (0..head.names.len()).map(|column| ColumnStats::at(&below, column, are_answers)).collect();
     let has_scale = options.expects_scores() || best == Some(Best::Highest);
-    let mut table = Table { head: &head, kinds, column_stats, rows: below, options, has_scale, are_answers };
+    let mut table = Table { head: &head, kinds, column_stats, rows: below, options, has_scale, are_answers, is_weighted };
     table.reconsider_headings();
     table.reconsider_outcomes();
     table.reconsider_points();
@@ -188,7 +196,7 @@ pub(super) fn plan(rows: &[Row], options: &ReadOptions, meanings: &Meanings) -> 
     if let Some(kind) = named_weight.and_then(|column| table.kinds.get_mut(column)) {
         *kind = Heading::Weight;
     }
-    let found = table.layout().and_then(|layout| Ok((table.weight(&layout)?, layout)));
+    let found = table.layout().and_then(|layout| Ok((table.checked_weight(&layout)?, layout)));
     // With candidates from the user or from a grid, a count without ballots is possible.
     let lacks_candidates = options.candidates.is_empty() && matches!(found, Ok((_, Layout::Ranks(_) | Layout::OneCell(_))));
     if rows.iter().all(|row| row.line <= head.line) && (found.is_err() || lacks_candidates) {
@@ -197,7 +205,11 @@ pub(super) fn plan(rows: &[Row], options: &ReadOptions, meanings: &Meanings) -> 
     }
     let (weight, layout) = found.map_err(|error| error.with_choices(&head.names))?;
     let used = |column: usize| weight == Some(column) || layout.uses(column);
-    let voters = table.columns_of(&Heading::Voter).filter(|column| !used(*column)).collect();
+    // Beside a single ballot, a name is the voter's.
+    let is_name =
+        |column: usize| weight.is_none() && matches!(folded(table.name(column)).as_str(), "name" | "full name" | "your name");
+    let is_voter = |column: usize| table.kinds[column] == Heading::Voter || is_name(column);
+    let voters = (0..table.kinds.len()).filter(|column| is_voter(*column) && !used(*column)).collect();
     let votes = table.votes_of_totals(&layout)?.filter(|votes| weight == Some(votes.total));
     let seats = match &layout {
         Layout::Grid { columns, .. } => columns.first().and_then(|(_, mark)| mark.seats),
@@ -212,17 +224,9 @@ pub(super) fn plan(rows: &[Row], options: &ReadOptions, meanings: &Meanings) -> 
         }
         _ => None,
     };
-    Ok(Plan {
-        head_line: head.line,
-        layout,
-        weight,
-        votes,
-        voters,
-        seats,
-        has_known_heading,
-        note: note.map(Note),
-        headings: head.names,
-    })
+    let mut notes = Vec::from_iter(note.map(Note));
+    notes.extend(weight.and_then(|column| table.note_on_weight(column)));
+    Ok(Plan { head_line: head.line, layout, weight, votes, voters, seats, has_known_heading, notes, headings: head.names })
 }
 
 impl Plan {
@@ -345,6 +349,7 @@ impl Table<'_> {
         }
         if let Some(columns) = self.candidates()? {
             self.check_not_totals()?;
+            self.check_not_judges(&columns)?;
             return Ok(Layout::Candidates(columns));
         }
         self.answers()
@@ -512,17 +517,22 @@ impl Table<'_> {
         let what = format!("`{name}` could be the only candidate, or a question whose answers are in the cells below");
         let mut advice = Advice::CandidatesOrRanks(self.labels(&[only]));
         if self.open_columns().any(|column| self.stats(column).has_texts()) {
-            advice = self.offer_weights(only, advice);
+            advice = self.offer_weights(advice);
         }
         Err(ReadError::ambiguous(Setting::RankColumns, what, advice))
     }
 
-    /// Adds to some advice that a column of numbers may have the voters' weights, unless the user has named those.
-    fn offer_weights(&self, column: usize, advice: Advice) -> Advice {
-        if self.options.weight_column.is_some() || self.stats(column).most < 2 {
-            return advice;
+    /// Refuses a sheet with the entries in its rows and the judges in its columns, which would elect a judge.
+    fn check_not_judges(&self, columns: &[Column]) -> Result<(), ReadError> {
+        let is_judge = |column: &Column| {
+            folded(&column.name).split_once(' ').is_some_and(|(word, number)| JUDGES.contains(&word) && number.len() < 3)
+        };
+        let has_entries = ENTRIES.contains(&folded(self.name(0)).as_str()) && self.stats(0).has_texts();
+        if !self.options.candidates.is_empty() || !(has_entries || columns.iter().filter(|column| is_judge(column)).count() > 1) {
+            return Ok(());
         }
-        Advice::WeighByOr(self.labels(&[column]).concat(), Box::new(advice))
+        let what = "the rows seem to be candidates and the columns voters; if so, swap them, so that each row is a ballot";
+        Err(ReadError::ambiguous(Setting::CandidateColumns, what, Advice::NameCandidateColumns).at(self.head.line))
     }
 
     /// Returns the length of a question that prefixes every heading: `Rank the candidates - Ada`.
@@ -572,7 +582,11 @@ impl Table<'_> {
             }
             several => {
                 let names: Vec<String> = several.iter().map(|column| self.name(*column).to_owned()).collect();
-                let what = format!("{} contain names, but it is not clear which is the first choice", listed(&names));
+                let what = format!(
+                    "{} contain names, but it is not clear which is the first choice; each row must be one ballot, with the chosen \
+                     names in some columns, or with `x` or a number below each candidate",
+                    listed(&names)
+                );
                 let next = Advice::OrderRankColumns(self.labels(several));
                 Err(ReadError::ambiguous(Setting::RankColumns, what, next).at(self.head.line))
             }

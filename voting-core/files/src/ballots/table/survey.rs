@@ -212,6 +212,9 @@ impl Survey {
 
 /// Returns the voter's id, unless the cell is empty or `anonymous`.
 pub(super) fn voter(cell: &str) -> Option<Cow<'_, str>> {
+    if cell.contains('@') {
+        return Some(identity(cell).to_lowercase().into()); // other ids may differ only in their capitals
+    }
     (!cell.is_empty() && !cell.eq_ignore_ascii_case("anonymous")).then(|| identity(cell))
 }
 

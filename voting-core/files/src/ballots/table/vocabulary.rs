@@ -437,6 +437,8 @@ const METADATA_HEADINGS: &[&str] = &[
     "response type",
     "external reference",
     "voter name",
+    "last page",
+    "collector id",
     "office",
     "contest",
 ];
@@ -690,6 +692,13 @@ pub(super) fn is_remainder(label: &str) -> bool {
 /// Whether a heading says that each row is a voter with a weight, rather than somebody's total.
 pub(super) fn names_a_weight(heading: &str) -> bool {
     matches!(folded(heading).as_str(), "weight" | "gewicht" | "poids" | "peso")
+}
+
+/// Whether a heading says that its column has a place in an order. `Vote 2` and `Choice 2` may be one of several equal votes.
+pub(super) fn names_an_order(heading: &str) -> bool {
+    let text = folded(heading);
+    let has_ordinal = tokens(heading).iter().any(|token| matches!(token, Token::Ordinal(_))) && !text.contains("vot");
+    has_ordinal || ["rank", "rang", "pref", "préf", "präf"].iter().any(|word| text.contains(word))
 }
 
 /// Whether a folded word means a sum.

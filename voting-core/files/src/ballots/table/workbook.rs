@@ -34,23 +34,27 @@ pub(crate) fn choose_sheet(bytes: &[u8], options: &ReadOptions, meanings: &Meani
     let mut book = Workbook::open(bytes).map_err(decode_error)?;
     let (name, table, mut notes) = find_sheet(&mut book, options, meanings)?;
     let plan = plan_for(&mut Sheet::Workbook(&table), options, meanings);
-    // The votes come from the plain reading, because a number's format may round it or add letters.
-    if let Some(formatted) = book.formatted_sheet(&name) {
-        notes.extend(check_formatting(&formatted, plan.as_ref().ok()).map_err(ReadError::in_workbook)?);
-    } else {
-        notes.push(Note("the formatting cannot be read, so any hidden or struck-through rows are counted".to_owned()));
-    }
+    notes.extend(check_votes(&mut book, &name, plan.as_ref().ok()).map_err(ReadError::in_workbook)?);
     Ok(Chosen { table, plan, notes })
 }
 
+/// Checks the formatting of a sheet in which every cell matters.
+pub(crate) fn check_formatting(book: &mut Workbook<'_>, sheet: &str) -> Result<Vec<Note>, ReadError> {
+    check_votes(book, sheet, None)
+}
+
 /// Refuses votes that are struck through, and names hidden rows. A filter hides rows too, so that does not cancel them.
-fn check_formatting(table: &Table, plan: Option<&Plan>) -> Result<Vec<Note>, ReadError> {
+fn check_votes(book: &mut Workbook<'_>, sheet: &str, plan: Option<&Plan>) -> Result<Vec<Note>, ReadError> {
+    // The votes come from the plain reading, because a number's format may round it or add letters.
+    let Some(table) = book.formatted_sheet(sheet) else {
+        return Ok(vec![Note("the formatting cannot be read, so any hidden or struck-through rows are counted".to_owned())]);
+    };
     let head_line = plan.map_or(0, |plan| plan.head_line);
     let mut struck = Vec::new();
     let mut struck_aside = Vec::new();
     let mut hidden = Vec::new();
     for row in table.rows().filter(|row| row.line() >= head_line) {
-        let columns: Vec<usize> = (0..row.len()).filter(|column| row.is_struck(*column)).collect();
+        let columns: Vec<usize> = (0..row.len()).filter(|column| row.has_struck_text(*column)).collect();
         if columns.iter().any(|column| plan.is_none_or(|plan| is_part_of_a_vote(plan, *column))) {
             struck.push(row.line());
         } else if !columns.is_empty() {

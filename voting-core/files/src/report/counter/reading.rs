@@ -67,7 +67,10 @@ impl FileCounter {
     fn expecting(&self, options: &ReadOptions, meanings: &Meanings) -> (ReadOptions, Meanings) {
         let are_answers = self.file.bylaws.ballot.is_yes_no();
         let method = if are_answers { CountMethodId::Score } else { self.rules.method };
-        (ReadOptions { method: Some(method), ..options.clone() }, Meanings { are_answers, ..meanings.clone() })
+        (
+            ReadOptions { method: Some(method), ..options.clone() },
+            Meanings { are_answers, is_weighted: self.rules.is_weighted, ..meanings.clone() },
+        )
     }
 
     /// Reads a table of people and their totals, if the file is one and the user has not said that it is something else.

@@ -27,6 +27,8 @@ pub(super) struct Looks {
 #[derive(Debug, Clone, Default)]
 pub(super) struct Look {
     pub(super) is_struck: bool,
+    /// Whether formatting within the text strikes through any of it.
+    pub(super) has_struck_run: bool,
     pub(super) format: Option<Rc<NumberFormat>>,
 }
 
@@ -41,11 +43,11 @@ impl Looks {
 
 impl Look {
     pub(super) fn new(is_struck: bool, format_code: &str) -> Self {
-        Self { is_struck, format: NumberFormat::parse(format_code).map(Rc::new) }
+        Self { is_struck, has_struck_run: false, format: NumberFormat::parse(format_code).map(Rc::new) }
     }
 
     const fn is_default(&self) -> bool {
-        !self.is_struck && self.format.is_none()
+        !self.is_struck && !self.has_struck_run && self.format.is_none()
     }
 }
 

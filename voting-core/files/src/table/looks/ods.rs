@@ -134,7 +134,8 @@ impl Reader {
         let format = cell.number.and_then(|number| NumberFormat::of_example(cell.text.trim(), number)).map(Rc::new);
         for column in cell.columns.take(MAX_COLUMNS) {
             let by_style = cell.is_struck.unwrap_or(self.columns.get(column as usize) == Some(&true));
-            let look = Look { is_struck: by_style || cell.runs.is_struck(), format: format.clone() };
+            let look =
+                Look { is_struck: by_style || cell.runs.is_struck(), has_struck_run: cell.runs.has_struck, format: format.clone() };
             if !look.is_default() {
                 let rows = self.rows.clone().take(MAX_CELLS.saturating_sub(self.stored));
                 self.stored += rows.len();

@@ -13,6 +13,8 @@ pub(in crate::table) struct Index {
     paths: HashMap<String, String>,
     /// The shared strings that are struck through by formatting within the text.
     struck: HashSet<usize>,
+    /// Those of them that also have plain text.
+    mixed: HashSet<usize>,
 }
 
 impl Index {
@@ -33,15 +35,18 @@ impl Index {
                 paths.insert(name.into_owned(), path);
             }
         })?;
+        let mut mixed = HashSet::new();
         let (mut struck, mut at, mut text) = (HashSet::new(), 0, RichText::default());
         walk(archive, "xl/sharedStrings.xml", |node| match node {
             Node::Close("si") => {
-                struck.extend(std::mem::take(&mut text).runs.is_struck().then_some(at));
+                let runs = std::mem::take(&mut text).runs;
+                struck.extend(runs.has_struck.then_some(at));
+                mixed.extend((runs.has_struck && runs.has_plain).then_some(at));
                 at += 1;
             }
             node => text.follow(&node),
         })?;
-        Ok(Self { paths, struck })
+        Ok(Self { paths, struck, mixed })
     }
 
     /// Returns `None` if the sheet's file is not where Excel puts it.
@@ -61,10 +66,16 @@ impl Index {
                 column = attribute(tag, "r").map_or(column.saturating_add(1), |place| column_of(&place));
                 is_shared = !self.struck.is_empty() && attribute(tag, "t").is_some_and(|kind| kind == "s");
             }
-            Node::Text(index) if is_shared => text.runs.add(index, index.parse().is_ok_and(|at: usize| self.struck.contains(&at))),
+            Node::Text(index) if is_shared => {
+                let at = index.parse().unwrap_or(usize::MAX);
+                text.runs.add(index, self.struck.contains(&at));
+                text.runs.has_plain |= self.mixed.contains(&at);
+            }
             Node::Close("c") => {
-                if std::mem::take(&mut text).runs.is_struck() {
-                    looks.cells.insert((row.saturating_sub(1), column.saturating_sub(1)), Look { is_struck: true, format: None });
+                let runs = std::mem::take(&mut text).runs;
+                if runs.has_struck {
+                    let look = Look { is_struck: runs.is_struck(), has_struck_run: true, format: None };
+                    looks.cells.insert((row.saturating_sub(1), column.saturating_sub(1)), look);
                 }
                 is_shared = false;
             }

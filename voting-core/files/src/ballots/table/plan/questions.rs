@@ -105,7 +105,7 @@ impl Table<'_> {
         let name_columns = Advice::NameColumns(self.head.names.clone());
         let ask = |what: String, advice| Err(ReadError::ambiguous(Setting::CandidateColumns, what, advice).at(self.head.line));
         if let Some(other) = others().find(|other| self.stats(*other).digits > 0 && self.stats(*other).has_numbers()) {
-            let advice = self.offer_weights(other, name_columns);
+            let advice = self.offer_weights(name_columns);
             let other = self.name(other);
             return ask(
                 format!("`{name}` has answers in words and `{other}` has numbers, so it is not clear which are the votes"),

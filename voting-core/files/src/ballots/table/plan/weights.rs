@@ -1,0 +1,130 @@
+//! Columns of numbers beside single ballots, which may be weights or may only number the rows.
+//!
+//! Either mistake can change the winner. So a guess is named in a note, and refused where the numbers speak against it.
+
+use super::super::people::names_a_station;
+use super::super::totals::VOTES;
+use super::super::vocabulary::{Heading, folded, names_a_weight};
+use super::{Layout, Table, distinct};
+use crate::ballots::{Advice, Note, ReadError, Setting, listed};
+use crate::blt::clip;
+
+/// How words for a part of the whole end.
+const SHARES: [&str; 7] = ["share", "shares", "percent", "percentage", "prozent", "anteil", "anteile"];
+
+/// Whether a cell is a quantity such as `12`, `10,5 %` or `120/1000`. Dates and times are not.
+fn is_quantity(cell: &str) -> bool {
+    cell.starts_with(|c: char| c.is_ascii_digit())
+        && cell.chars().all(|c| c.is_ascii_digit() || c.is_whitespace() || ".,'%/".contains(c))
+        && cell.matches('/').count() < 2
+}
+
+impl Table<'_> {
+    /// Returns the column of weights, unless it numbers the ballots. Refuses a table whose weights may stay unread.
+    pub(super) fn checked_weight(&self, layout: &Layout) -> Result<Option<usize>, ReadError> {
+        let mut weight = self.weight(layout)?;
+        if self.options.weight_column.is_some() {
+            return Ok(weight);
+        }
+        let (setting, one_each) = match layout {
+            Layout::Ranks(columns) => (Setting::RankColumns, Some(Advice::OrderRankColumns(self.labels(columns)))),
+            Layout::OneCell(column) => (Setting::RankColumns, Some(Advice::OrderRankColumns(self.labels(&[*column])))),
+            Layout::Candidates(_) => (Setting::CandidateColumns, Some(Advice::NameCandidateColumns)),
+            _ => (Setting::WeightColumn, None),
+        };
+        let is_settled = !self.options.rank_columns.is_empty() || !self.options.candidate_columns.is_empty();
+        let mut doubt = None;
+        if let Some(column) = weight.filter(|column| one_each.is_some() && self.may_number_ballots(*column, layout)) {
+            doubt = Some((column, "could number the ballots, or say how often each counts"));
+            weight = None;
+        }
+        if weight.is_some() {
+            return Ok(weight);
+        }
+        let unread: Vec<usize> = self.quantities().filter(|column| !layout.uses(*column)).collect();
+        if self.is_weighted && !unread.is_empty() {
+            let what = format!("the votes are weighted, but it is not clear which column has the weights: {}", self.named(&unread));
+            return Err(ReadError::ambiguous(Setting::WeightColumn, what, Advice::NameWeightColumn));
+        }
+        if let Some(column) = unread.iter().find(|column| self.has_shares(**column)) {
+            doubt = Some((*column, "looks like the voters' weights, but would not be read"));
+        }
+        match (doubt, one_each) {
+            (Some((column, what)), Some(advice)) if !is_settled => {
+                let advice = Advice::WeighByOr(self.labels(&[column]).concat(), Box::new(advice));
+                Err(ReadError::ambiguous(setting, format!("`{}` {what}", clip(self.name(column))), advice).at(self.head.line))
+            }
+            _ => Ok(None),
+        }
+    }
+
+    /// Names the column of weights, unless the user has, or its heading leaves no doubt.
+    pub(super) fn note_on_weight(&self, column: usize) -> Option<Note> {
+        let heading = self.name(column);
+        let is_plain = names_a_weight(heading) || folded(heading).split(' ').any(|word| word == "count" || VOTES.contains(&word));
+        if is_plain || self.options.weight_column.is_some() {
+            return None;
+        }
+        Some(Note(format!("`{}` is read as the number of votes in each row", clip(heading))))
+    }
+
+    /// Adds to some advice that a column of numbers may have the voters' weights, unless the user has named those.
+    pub(super) fn offer_weights(&self, advice: Advice) -> Advice {
+        let may_weigh = |column: &usize| self.kinds[*column] != Heading::Metadata || self.has_shares(*column);
+        let has_more_than_ticks = |column: &usize| self.stats(*column).most > 1 || self.stats(*column).texts > 0;
+        let columns: Vec<usize> = self.quantities().filter(may_weigh).filter(has_more_than_ticks).collect();
+        match self.labels(&columns).as_slice() {
+            _ if self.options.weight_column.is_some() => advice,
+            [] => advice,
+            [only] => Advice::WeighByOr(only.clone(), Box::new(advice)),
+            several => Advice::WeighByOneOr(several.to_vec(), Box::new(advice)),
+        }
+    }
+
+    fn named(&self, columns: &[usize]) -> String {
+        listed(&self.labels(columns))
+    }
+
+    fn filled(&self, column: usize) -> impl Iterator<Item = &str> {
+        self.rows.iter().map(move |row| row.cell(column)).filter(|cell| !cell.is_empty())
+    }
+
+    /// The columns that mostly have numbers, except those that are known to identify a row.
+    fn quantities(&self) -> impl Iterator<Item = usize> + '_ {
+        (0..self.kinds.len()).filter(|column| {
+            let stats = self.stats(*column);
+            let is_serial = matches!(self.kinds[*column], Heading::Metadata | Heading::Number) && stats.counts_up && stats.most > 1;
+            let numbers = self.filled(*column).filter(|cell| is_quantity(cell)).count();
+            let is_id = self.kinds[*column] == Heading::Voter || (is_serial && !self.has_shares(*column));
+            !is_id && 2 * numbers > self.filled(*column).count()
+        })
+    }
+
+    /// Whether a column gives the rows unequal parts of a whole, by its heading or as `10%` and `120/1000` do.
+    fn has_shares(&self, column: usize) -> bool {
+        let heading = folded(self.name(column));
+        let first = self.filled(column).next().unwrap_or_default();
+        let unit = first.find(['%', '/']).map(|at| &first[at..]);
+        let has_unit = unit.is_some_and(|unit| self.filled(column).all(|cell| cell.ends_with(unit)));
+        let is_named =
+            heading.split(' ').any(|word| SHARES.iter().any(|end| word.ends_with(end))) || self.name(column).contains('%');
+        (is_named || (has_unit && self.kinds[column] != Heading::Metadata)) && self.filled(column).any(|cell| cell != first)
+    }
+
+    /// Whether the heading allows it, and no number repeats although a choice does. Totals would have one row for that choice.
+    fn may_number_ballots(&self, column: usize, layout: &Layout) -> bool {
+        // The German for a ballot is its own plural.
+        if self.kinds[column] != Heading::Number && folded(self.name(column)) != "stimmzettel" {
+            return false;
+        }
+        let compared: Vec<usize> = (0..self.kinds.len()).filter(|at| layout.uses(*at) || names_a_station(self.name(*at))).collect();
+        let count_distinct = |columns: &[usize]| {
+            let mut keys = Vec::new();
+            for row in &self.rows {
+                keys.push(columns.iter().map(|column| row.cell(*column)).collect::<Vec<_>>().join("\t"));
+            }
+            distinct(keys.iter().map(String::as_str)).len()
+        };
+        count_distinct(&[column]) == self.rows.len() && count_distinct(&compared) < self.rows.len()
+    }
+}

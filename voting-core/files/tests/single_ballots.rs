@@ -1,0 +1,200 @@
+//! Tables of single ballots and of labels: what the reader has to guess is refused or named.
+
+use proptest::prelude::*;
+use proptest::sample::{select, subsequence};
+use proptest::test_runner::RngSeed;
+use voting_ballot_files::ballots::{Advice, Meanings};
+use voting_ballot_files::rules::{read_labels, read_labels_with_notes};
+use voting_ballot_files::{FileCounter, ReadOptions};
+use voting_count::CountMethodId::{Approval, Plurality, Score};
+use voting_count::Rules;
+
+use crate::ballot_tables::formatted;
+use crate::support::{by, count_with, counter, names, notes, read_rules, read_with};
+
+/// Returns the winners and the notes, or the refusal. A bar ends a line.
+fn outcome(mut counter: FileCounter, text: &str, options: &ReadOptions) -> Result<(String, String), String> {
+    let text = text.replace('|', "\n");
+    let source = counter.read("ballots.csv", text.as_bytes(), options, &Meanings::default()).map_err(|error| error.to_string())?;
+    let source = counter.settle_doubts(source).map_err(|error| error.to_string())?;
+    let notes = notes(&source.file);
+    let counted = counter.count(source).map_err(|error| error.to_string())?;
+    let mut elected = counted.elected();
+    elected.sort_unstable();
+    Ok((elected.join("; "), notes))
+}
+
+fn plain(rules: &str, text: &str) -> Result<(String, String), String> {
+    outcome(counter(rules), text, &ReadOptions::default())
+}
+
+fn in_columns(columns: &[&str]) -> ReadOptions {
+    ReadOptions { rank_columns: names(columns), ..ReadOptions::default() }
+}
+
+fn weighed_by(column: &str) -> ReadOptions {
+    ReadOptions { weight_column: Some(column.to_owned()), ..ReadOptions::default() }
+}
+
+#[track_caller]
+fn assert_has(text: &str, part: &str) {
+    assert!(text.contains(part), "{text}");
+}
+
+#[test]
+fn numbers_of_ballots_are_no_weights() {
+    for text in [
+        "Number,Vote|1,Bob|2,Bob|3,Bob|5,Ada|6,Ada",
+        "Number,Vote|4,Ada|5,Ada|1,Bob|2,Bob|3,Bob",
+        "Number,Name,Vote|1041,Ann,Ada|1077,Ben,Ada|203,Cat,Bob|415,Dov,Bob|388,Eli,Bob",
+    ] {
+        assert_has(&plain("", text).unwrap_err(), "`Number` could number the ballots");
+        assert_eq!(outcome(counter(""), text, &in_columns(&["Vote"])).unwrap().0, "Bob");
+        assert_eq!(outcome(counter(""), text, &weighed_by("Number")).unwrap().0, "Ada");
+    }
+    let (elected, notes) = plain("", "n,rank1,rank2|5,Ada,Bob|3,Bob,Ada|1,Bob,Cyd").unwrap();
+    assert_eq!(elected, "Ada");
+    assert_has(&notes, "`n` is read as the number of votes in each row");
+}
+
+#[test]
+fn shares_do_not_stay_unread() {
+    for text in [
+        "Name,Vote,Share|a,Yes,10|b,Yes,10|c,No,80",
+        "Name,Vote,Share|a,Yes,10%|b,Yes,10%|c,No,80%",
+        "Name,Vote,Ownership percentage|a,Yes,10|b,Yes,10|c,No,80",
+        "Name,Vote,MEA|a,Yes,120/1000|b,Yes,130/1000|c,No,750/1000",
+    ] {
+        let asked = ReadOptions { contest: text.contains("MEA").then(|| "Vote".to_owned()), ..ReadOptions::default() };
+        assert_has(&outcome(counter(""), text, &asked).unwrap_err(), "looks like the voters' weights");
+        assert_eq!(outcome(counter(""), text, &in_columns(&["Vote"])).unwrap().0, "Yes");
+    }
+    assert_eq!(outcome(counter(""), "Name,Vote,Share|a,Yes,10|b,Yes,10|c,No,80", &weighed_by("Share")).unwrap().0, "No");
+    assert_eq!(plain("", "Shareholder,rank1|17,Ada|4,Bob|9,Bob").unwrap().0, "Bob");
+}
+
+#[test]
+fn several_votes_in_columns_need_a_rule_on_marks() {
+    let rows = "1,Ada,Bob|2,Ada,Cyd|3,Bob,Cyd|4,Dan,Cyd|5,Dan,Bob";
+    for (headings, options) in [("Vote 1,Vote 2", ReadOptions::default()), ("Candidate 1,Candidate 2", in_columns(&["2", "3"]))] {
+        let counted = |rules: &str| outcome(counter(rules), &format!("Ballot,{headings}|{rows}"), &options);
+        assert_has(&counted("seats = 2").unwrap_err(), "mark several candidates");
+        let (elected, notes) = counted("seats = 2\nmarks = 2").unwrap();
+        assert_eq!((elected.as_str(), notes.contains("only the first")), ("Bob; Cyd", false));
+        assert_eq!(counted("seats = 2\nmarks = 1").unwrap().0, "Ada; Dan");
+    }
+    let (elected, notes) = plain("seats = 2", &format!("Ballot,rank1,rank2|{rows}")).unwrap();
+    assert_eq!(elected, "Ada; Dan");
+    assert_has(&notes, "plurality counts only the first choice");
+}
+
+#[test]
+fn names_with_commas_are_not_halved() {
+    let rules = "method = 'approval'\nseats = 2";
+    let listed = ReadOptions { candidates: names(&["Lark, Ada", "Moor, Bob", "Reed, Cyd"]), ..ReadOptions::default() };
+    for text in [
+        r#"Pick two|"Lark, Ada, Moor, Bob"|"Lark, Ada"|"Moor, Bob""#,
+        r#"Pick two|"Lark, Ada, Moor, Bob"|"Lark, Ada"|"Moor, Bob, Reed, Cyd"|"Lark, Ada, Moor, Bob""#,
+    ] {
+        let text = format!("Timestamp,{}", text.replace('|', "|1/5/2026 10:00:00,"));
+        assert_has(&plain(rules, &text).unwrap_err(), "`Lark, Ada` could be one name or several");
+        assert_eq!(outcome(counter(rules), &text, &listed).unwrap().0, "Lark, Ada; Moor, Bob");
+    }
+    assert_eq!(plain(rules, r#"Vote|"Ada, Bob"|"Ada, Bob"|"Ada, Cyd"|Bob|Cyd"#).unwrap().0, "Ada; Bob");
+}
+
+#[test]
+fn formatting_matters_in_labels_and_in_part_of_a_cell() {
+    let error = read_labels(&formatted("list,name\nRed,~Ada\nRed,Bob")).unwrap_err();
+    assert_has(&error.to_string(), "text is struck through in row 2");
+    let (people, notes) = read_labels_with_notes(&formatted("list,name\n(Red,Ada\nRed,Bob")).unwrap();
+    assert_eq!((people.len(), notes[0].0.as_str()), (2, "hidden rows are counted like any other: row 2"));
+    let error = read_with(formatted("Candidate,Votes\nAda,10\nBob,~1~9"), &by(Plurality)).unwrap_err();
+    assert_has(&error.what, "text is struck through in row 3");
+}
+
+#[test]
+fn previews_and_unsubmitted_answers_are_named() {
+    let notes = plain("", "Status,Chair|Survey Preview,Ada|Survey Preview,Ada|IP Address,Bob").unwrap().1;
+    assert_has(&notes, "`Status` is `Survey Preview` in 2, `IP Address` in 1");
+    let notes = plain("", "Response ID,Date submitted,Last page,Chair|1,,1,Ada|2,,1,Ada|3,2026-05-02 10:00:00,2,Bob").unwrap().1;
+    assert_has(&notes, "`Date submitted` is empty in 2, given in 1 of them");
+    assert!(!plain("", "Status,Chair|IP Address,Ada|IP Address,Ada").unwrap().1.contains("all rows"));
+}
+
+#[test]
+fn judges_are_not_elected() {
+    for headings in ["Entry,Ann,Ben", "Flower,Judge 1,Judge 2", "Flower,Juror A,Juror B"] {
+        let error = read_with(format!("{headings}\nRoses,5,2\nTulips,4,5\n"), &by(Score)).unwrap_err();
+        assert_has(&error.what, "the rows seem to be candidates");
+    }
+    assert!(read_with("Ballot,Judge Lark,Judge Moor\n1,x,\n2,x,x\n", &by(Approval)).is_ok());
+}
+
+#[test]
+fn advice_on_weights_does_not_mislead() {
+    let error = read_with("Lot;Tantièmes;Vote\n1;120;Pour\n2;130;Pour\n3;750;Contre\n", &by(Plurality)).unwrap_err();
+    assert!(matches!(error.advice, Advice::WeighByOneOr(columns, _) if columns == ["Lot", "Tantièmes"]));
+    let text = "Member,Vote,Proxies held|Ann,Yes,0|Ben,Yes,0|Dov,No,2";
+    assert_has(&outcome(counter(""), text, &weighed_by("Proxies held")).unwrap().1, "because `Proxies held` is 0: 2");
+}
+
+#[test]
+fn lists_are_known_in_other_languages_and_keep_their_order() {
+    let mut file = read_rules("method = 'dhondt'");
+    let people = read_labels(b"Liste;Nr.;Name\nRot;1;Bob\nRot;2;Ada\nBlau;1;Cyd\n").unwrap();
+    assert_eq!(file.note_on_unused_labels(&people).unwrap(), "no rule uses the label `nr.`, so it is left out");
+    file.add_labels(people);
+    let counted = count_with(FileCounter::new(Rules::of(Plurality), file), "Liste;Stimmen\nRot;20\nBlau;3\n").unwrap();
+    assert_has(&counted.text(), "Bob");
+    for heading in ["No.", "Lfd. Nr.", "#"] {
+        let error = read_labels(format!("list,name,{heading}\nRed,Ada,2\nRed,Bob,1\nBlue,Cyd,1\n").as_bytes()).unwrap_err();
+        assert_has(&error.to_string(), "call the column `position`");
+    }
+    assert!(read_labels(b"list,name,Member no\nRed,Ada,812\nRed,Bob,77\n").is_ok());
+}
+
+#[test]
+fn repeated_voters_are_found_by_name_and_in_any_case() {
+    assert_has(&plain("", "Name,Vote|Ann Lee,Ada|Ann Lee,Ada|Ann Lee,Ada|Ben,Bob").unwrap().1, "counts 3 times");
+    assert_has(&plain("", "Email,Vote|a@x.org,Ada|A@x.org,Ada|b@x.org,Bob").unwrap().1, "counts 2 times");
+}
+
+/// Headings that do not plainly announce weights, whether the reader knows them or not.
+const HEADINGS: &str = "Number,N,N°,No.,Nr,#,Numéro,Total,Sum,Stimmzettel,Nombre,Times,Copies,Voters,Anzahl,Share,Percent,Lot,Seat,\
+                        Ticket,Serial,Age,Row,Unit,Zip,Qwerty,Lfd. Nr.,Holding";
+
+/// A table in which Bob has three ballots and Ada two, in any order, with a column of distinct numbers.
+fn numbered_table() -> impl Strategy<Value = (&'static str, String)> {
+    let heading = select(HEADINGS.split(',').collect::<Vec<_>>());
+    let numbers = subsequence((1..40).collect::<Vec<u32>>(), 5).prop_shuffle();
+    let layout = select(vec![("Vote", "Ada", "Bob"), ("rank1,rank2", "Ada,Bob", "Bob,Ada"), ("Ada,Bob", "x,", ",x")]);
+    let order = Just(vec![true, true, false, false, false]).prop_shuffle();
+    (heading, numbers, layout, order).prop_map(|(heading, numbers, (columns, ada, bob), order)| {
+        let mut lines = vec![format!("{heading},{columns}")];
+        for (number, is_for_ada) in numbers.into_iter().zip(order) {
+            lines.push(format!("{number},{}", if is_for_ada { ada } else { bob }));
+        }
+        (heading, lines.join("|"))
+    })
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 1_000, rng_seed: RngSeed::Fixed(7), ..ProptestConfig::default() })]
+
+    #[test]
+    fn a_column_of_numbers_never_changes_the_winner_in_silence((heading, text) in numbered_table()) {
+        if let Ok((elected, notes)) = plain("", &text) {
+            let is_named = notes.contains(&format!("`{heading}` is read as the number of votes"));
+            prop_assert!(elected == "Bob" || is_named, "{elected}: {notes}");
+        }
+    }
+
+    #[test]
+    fn a_weighted_count_never_leaves_the_only_numbers_unread((heading, text) in numbered_table()) {
+        let counter = FileCounter::new(Rules { is_weighted: true, ..Rules::of(Plurality) }, read_rules(""));
+        if let Ok((_, notes)) = outcome(counter, &text, &ReadOptions::default()) {
+            prop_assert!(notes.contains(&format!("`{heading}` is read as the number of votes")), "{notes}");
+        }
+    }
+}
