@@ -24,6 +24,8 @@
 //! | `testing` | the module `workbooks`, which builds them for tests |
 
 #[cfg(feature = "tables")]
+mod any_file;
+#[cfg(feature = "tables")]
 pub mod ballots;
 pub mod blt;
 #[cfg(feature = "tables")]

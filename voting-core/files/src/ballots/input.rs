@@ -1,10 +1,11 @@
 //! Streams a file as normalized text: UTF-8, with LF line endings and a final LF.
 
-use std::io::{self, BufRead, Read, Seek, SeekFrom};
+use std::io::{self, BufRead, Read, SeekFrom};
 
 use encoding_rs::{Decoder, Encoding, UTF_8};
 
 use super::{ReadError, Reason};
+use crate::any_file::File;
 use crate::table::{EncodingDetector, TableError, XML, is_packed};
 
 /// Size of the read buffer.
@@ -13,11 +14,6 @@ const CHUNK_BYTES: usize = 64 * 1024;
 const MAX_LINE_BYTES: usize = 1024 * 1024;
 /// Text has at most one control character in this many bytes. Compressed data has one in ten.
 const BYTES_PER_STRAY_CONTROL: usize = 16;
-
-/// A file that can be read several times.
-pub(super) trait File: Read + Seek {}
-
-impl<T: Read + Seek> File for T {}
 
 /// A file with its detected encoding.
 pub(super) struct Input<'a> {

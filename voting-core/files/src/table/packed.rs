@@ -1,14 +1,15 @@
 //! Size checks for zipped workbooks, against zip bombs and huge repeat counts of cells.
 
-use std::io::{BufReader, Cursor, Read as _};
+use std::io::{BufReader, Read as _};
 
 use quick_xml::Reader;
 use quick_xml::events::{BytesStart, Event};
 use zip::ZipArchive;
 
 use super::{MAX_CELLS, MAX_UNPACKED_BYTES, TableError};
+use crate::any_file::{AnyFile, in_memory};
 
-pub(super) type Archive<'a> = ZipArchive<Cursor<&'a [u8]>>;
+pub(super) type Archive<'a> = ZipArchive<AnyFile<'a>>;
 
 pub(super) fn damaged(error: impl std::fmt::Display) -> TableError {
     TableError::Damaged(error.to_string())
@@ -16,7 +17,7 @@ pub(super) fn damaged(error: impl std::fmt::Display) -> TableError {
 
 /// Opens an archive after checking its unpacked size.
 pub(super) fn open(bytes: &[u8]) -> Result<Archive<'_>, TableError> {
-    let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(damaged)?;
+    let mut archive = ZipArchive::new(in_memory(bytes)).map_err(damaged)?;
     if archive.decompressed_size().is_some_and(|size| size > u128::from(MAX_UNPACKED_BYTES)) {
         return Err(TableError::Unpacked);
     }

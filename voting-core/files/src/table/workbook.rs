@@ -1,7 +1,6 @@
 //! Reads the sheets of Excel and LibreOffice workbooks, with cells as displayed.
 
 use std::collections::HashMap;
-use std::io::Cursor;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use calamine::{Cell, Data, DataRef, Ods, Range, Reader, SheetVisible, Xls, XlsOptions, Xlsb, Xlsx};
@@ -9,6 +8,7 @@ use calamine::{Cell, Data, DataRef, Ods, Range, Reader, SheetVisible, Xls, XlsOp
 use super::looks::{Look, Looks, ods, rounded, xls, xlsx};
 use super::packed::{self, Archive, damaged};
 use super::{MAX_CELLS, Table, TableError, trimmed};
+use crate::any_file::{AnyFile, in_memory};
 
 /// The container format of a workbook.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -69,15 +69,13 @@ impl<'a> Workbook<'a> {
     }
 }
 
-type File<'a> = Cursor<&'a [u8]>;
-
 /// An open workbook.
 pub(super) enum Book<'a> {
-    Xls(Box<Xls<File<'a>>>),
-    Xlsb(Box<Xlsb<File<'a>>>),
+    Xls(Box<Xls<AnyFile<'a>>>),
+    Xlsb(Box<Xlsb<AnyFile<'a>>>),
     /// With the look of each style that has been met.
-    Xlsx(Box<Xlsx<File<'a>>>, HashMap<usize, Look>),
-    Ods(Box<Ods<File<'a>>>),
+    Xlsx(Box<Xlsx<AnyFile<'a>>>, HashMap<usize, Look>),
+    Ods(Box<Ods<AnyFile<'a>>>),
 }
 
 /// The source of the looks of a workbook's sheets.
@@ -98,7 +96,7 @@ impl Formatting<'_> {
 
 impl<'a> Book<'a> {
     pub(super) fn open(bytes: &'a [u8], kind: Kind) -> Result<Self, TableError> {
-        let file = Cursor::new(bytes);
+        let file = in_memory(bytes);
         if kind == Kind::Compound {
             let mut options = XlsOptions::default();
             options.max_cells = MAX_CELLS;
@@ -155,7 +153,7 @@ impl<'a> Book<'a> {
 
     /// Prepares to read the formatting from the `bytes` that this was opened from, whose size is thus checked.
     pub(super) fn formatting(&self, bytes: &'a [u8]) -> Result<Formatting<'a>, TableError> {
-        let archive = || Archive::new(Cursor::new(bytes)).map_err(damaged);
+        let archive = || Archive::new(in_memory(bytes)).map_err(damaged);
         Ok(match self {
             Self::Xls(_) => Formatting::Read(xls::read(bytes).unwrap_or_default()),
             Self::Xlsb(_) => Formatting::Read(HashMap::new()),

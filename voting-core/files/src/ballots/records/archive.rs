@@ -1,6 +1,6 @@
 //! Reads exports from zip archives, with limits against zip bombs.
 
-use std::io::{self, Read, Seek, SeekFrom};
+use std::io::{self, Read, Seek as _, SeekFrom};
 
 use zip::ZipArchive;
 use zip::result::ZipError;
@@ -8,6 +8,7 @@ use zip::result::ZipError;
 use super::super::input::Input;
 use super::super::{ReadError, Reason};
 use super::Files;
+use crate::any_file::AnyFile;
 
 /// Cast vote records compress about a hundredfold, zip bombs about a thousandfold.
 const MAX_COMPRESSION_RATIO: u64 = 300;
@@ -21,19 +22,20 @@ const MAX_PASSES: u64 = 5;
 /// Whether the input is a zip archive other than a workbook.
 pub(super) fn detect(input: &mut Input<'_>) -> bool {
     let is_zip = input.begin.starts_with(b"PK");
-    let Some(archive) = input.bytes().ok().filter(|_| is_zip).and_then(|file| ZipArchive::new(file).ok()) else { return false };
+    let Some(file) = input.bytes().ok().filter(|_| is_zip) else { return false };
+    let Ok(archive) = ZipArchive::<AnyFile<'_>>::new(Box::new(file)) else { return false };
     !["[Content_Types].xml", "content.xml"].iter().any(|part| archive.index_for_name(part).is_some())
 }
 
 /// The files of an archive.
-pub(super) struct Archive<R> {
-    zip: ZipArchive<R>,
+pub(super) struct Archive<'a> {
+    zip: ZipArchive<AnyFile<'a>>,
     /// The remaining budget of unpacked bytes. The declared sizes are not trusted.
     left: u64,
 }
 
-impl<R: Read + Seek> Archive<R> {
-    pub(super) fn new(mut file: R) -> Result<Self, ReadError> {
+impl<'a> Archive<'a> {
+    pub(super) fn new(mut file: AnyFile<'a>) -> Result<Self, ReadError> {
         let size = file.seek(SeekFrom::End(0))?;
         let zip = ZipArchive::new(file).map_err(unreadable)?;
         let most = size.saturating_mul(MAX_COMPRESSION_RATIO).clamp(MIN_UNPACK_LIMIT, MAX_UNPACKED_BYTES);
@@ -66,7 +68,7 @@ fn unreadable(error: ZipError) -> ReadError {
     }
 }
 
-impl<R: Read + Seek> Files for Archive<R> {
+impl Files for Archive<'_> {
     fn names(&mut self) -> io::Result<Vec<String>> {
         Ok(self.zip.file_names().flatten().map(Into::into).collect())
     }
@@ -93,16 +95,15 @@ impl<R: Read> Read for LimitedReader<'_, R> {
 
 #[cfg(all(test, feature = "testing"))]
 mod tests {
-    use std::io::Cursor;
-
     use super::*;
+    use crate::any_file::in_memory;
     use crate::workbooks::packed;
 
     /// An archive can declare false sizes.
     #[test]
     fn no_more_is_unpacked_than_allowed() {
         let bytes = packed(&[("a.json", " ".repeat(1_000)), ("b.json", " ".repeat(10))]);
-        let mut archive = Archive::new(Cursor::new(bytes)).unwrap();
+        let mut archive = Archive::new(in_memory(&bytes)).unwrap();
         archive.left = 1_005;
         let mut unpack = |name| io::copy(&mut archive.open(name).unwrap(), &mut io::sink());
         assert_eq!(unpack("a.json").unwrap(), 1_000);

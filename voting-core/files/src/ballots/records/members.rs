@@ -7,6 +7,7 @@ use super::super::input::{Text, encoding};
 use super::super::{BallotFile, ReadError, ReadOptions, Reason};
 use super::archive::Archive;
 use super::{Files, OnText, Texts, format_of, head, read_texts};
+use crate::any_file::in_memory;
 use crate::table::EncodingDetector;
 
 /// Bytes examined to detect a file's encoding.
@@ -57,7 +58,7 @@ impl<'a> Members<'a> {
             if ends_with(name, ".zip") {
                 if is_outermost {
                     let packed = read_inner_archive(&mut *self.files.open(name)?).map_err(of_file)?;
-                    let mut archive = Archive::new(Cursor::new(packed)).map_err(of_file)?;
+                    let mut archive = Archive::new(in_memory(&packed)).map_err(of_file)?;
                     Members::new(&mut archive)?.visit(false, is_wanted, take).map_err(of_file)?;
                 }
             } else if is_wanted(name) {

@@ -32,7 +32,11 @@ use super::{BallotFile, Format, ReadError, ReadOptions};
 /// Reads a file if it has cast vote records, or is an archive of files.
 pub(super) fn read(input: &mut Input<'_>, options: &ReadOptions) -> Result<Option<BallotFile>, ReadError> {
     if input.is_packed() {
-        return if archive::detect(input) { read_files(&mut Archive::new(input.bytes()?)?, options).map(Some) } else { Ok(None) };
+        if !archive::detect(input) {
+            return Ok(None);
+        }
+        let mut archive = Archive::new(Box::new(input.bytes()?))?;
+        return read_files(&mut archive, options).map(Some);
     }
     let Some(format) = format_of("", &input.head()?) else { return Ok(None) };
     read_texts(input, format, options).map(Some)

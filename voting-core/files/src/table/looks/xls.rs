@@ -1,9 +1,10 @@
 //! The formatting in an `.xls` file of Excel 97 or later. The records are those of Microsoft's [MS-XLS], section 2.4.
 
 use std::collections::HashMap;
-use std::io::{Cursor, Read as _};
+use std::io::Read as _;
 
 use super::{Look, Looks};
+use crate::any_file::in_memory;
 
 const BEGIN: u16 = 0x0809;
 const END: u16 = 0x000a;
@@ -24,7 +25,9 @@ const PERCENT_FORMATS: [u16; 2] = [9, 10];
 /// Reads the looks of all sheets, by name. Returns `None` for a file of an older Excel.
 pub(in crate::table) fn read(bytes: &[u8]) -> Option<HashMap<String, Looks>> {
     let mut stream = Vec::new();
-    let mut file = cfb::CompoundFile::open(Cursor::new(bytes)).ok()?;
+    // `calamine` also lends its reader, so both use one copy of `cfb`'s code.
+    let mut reader = in_memory(bytes);
+    let mut file = cfb::CompoundFile::open(&mut reader).ok()?;
     file.open_stream("Workbook").ok()?.take(bytes.len() as u64).read_to_end(&mut stream).ok()?;
     of_stream(&stream)
 }
