@@ -2,7 +2,6 @@
 
 use std::cell::RefCell;
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
 
 use crate::bylaws::{Labelled, TieDecision, TieStep};
 use crate::findings::{BrokenTie, OpenTie};
@@ -147,8 +146,10 @@ impl Chain<'_> {
     }
 
     fn originals(&self, contenders: &[u16]) -> Vec<u16> {
-        let originals: BTreeSet<u16> = contenders.iter().map(|contender| self.original(*contender)).collect();
-        originals.into_iter().collect()
+        let mut originals: Vec<u16> = contenders.iter().map(|contender| self.original(*contender)).collect();
+        originals.sort_unstable();
+        originals.dedup();
+        originals
     }
 
     /// Whether a tie has failed, or waits for a person.

@@ -135,6 +135,7 @@ pub mod internal {
     };
     pub use crate::question::{ABSTAINING, ABSTENTIONS, NO, NONE_OF_THESE, YES};
     pub use crate::sides::Sides;
+    pub use crate::sorting::SharedSort;
 }
 
 #[cfg(doctest)]

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::{BallotKind, Base, Bylaws, Condition, Flaw, FurtherMethod, Limit, ListOrder, Lists, Measure, Quota, TieStep};
 use crate::english::message;
+use crate::sorting::set_of;
 use crate::text::check_line;
 use crate::{BallotForm, Contest, CountMethodId, MAX_OPTIONS, MAX_RANKED_OPTIONS, MAX_TITLE_BYTES, Ties};
 
@@ -161,7 +162,7 @@ impl Bylaws {
         if self.limits.iter().all(|limit| limit.at_least == 0) {
             return Ok(());
         }
-        let labels: BTreeSet<&str> = self.limits.iter().map(|limit| limit.label.as_str()).collect();
+        let labels = set_of(self.limits.iter().map(|limit| limit.label.as_str()));
         Flaw::require(labels.len() <= 2, "limits", message!("flaw-minimum-labels"))?;
         Flaw::require(contest.options.len() <= MAX_RANKED_OPTIONS, "limits", message!("flaw-minimum-candidates"))
     }

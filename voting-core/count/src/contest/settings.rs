@@ -3,6 +3,7 @@
 //! Settings for paper ballots (overvotes, skipped ranks) are not stored: the ledger refuses ballots with such marks.
 
 use super::{Contest, ContestOption};
+use crate::sorting::SharedSort as _;
 use crate::thresholds::{EARLIER_STAGES_IGNORED, NO_OPINION, TIES_AS_LISTED};
 use crate::{EarlierStages, Setting, Settings, SettingsError, Unranked};
 
@@ -49,7 +50,7 @@ impl Contest {
     fn reordered(self, order: &[u16]) -> Self {
         let mut options: Vec<(u16, ContestOption)> = (0..).zip(self.options).collect();
         // The sort is stable: options missing from `order` come last and keep their relative order.
-        options.sort_by_key(|(place, _)| order.iter().position(|other| other == place).unwrap_or(usize::MAX));
+        options.shared_sort_by_key(|(place, _)| order.iter().position(|other| other == place).unwrap_or(usize::MAX));
         let is_withdrawn = |(_, (place, _)): &(u16, &(u16, ContestOption))| self.withdrawn.contains(place);
         let withdrawn = (0..).zip(&options).filter(is_withdrawn).map(|(place, _)| place).collect();
         Self { withdrawn, options: options.into_iter().map(|(_, option)| option).collect(), ..self }

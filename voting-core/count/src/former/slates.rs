@@ -6,6 +6,7 @@ use super::FirstEdition;
 use crate::bylaws::{BallotKind, Labelled, ListOrder, Lists};
 use crate::findings::{Findings, Who};
 use crate::pipeline::Figures;
+use crate::sorting::SharedSort as _;
 
 /// A list as it competes.
 pub(super) struct Slate<'a> {
@@ -88,9 +89,10 @@ fn arrange(people: &mut [Person<'_>], lists: &Lists, list_votes: u64) {
     let average = total(people) / people.len().max(1) as u64;
     match lists.order {
         ListOrder::Listed => {}
-        ListOrder::Votes => people.sort_by_key(|person| Reverse(person.votes)),
-        ListOrder::Promote => people.sort_by_key(|person| Reverse(clears(person.votes, average).then_some(person.votes))),
-        ListOrder::Demote => people
-            .sort_by_key(|person| clears(list_votes.saturating_sub(person.votes), list_votes).then_some(Reverse(person.votes))),
+        ListOrder::Votes => people.shared_sort_by_key(|person| Reverse(person.votes)),
+        ListOrder::Promote => people.shared_sort_by_key(|person| Reverse(clears(person.votes, average).then_some(person.votes))),
+        ListOrder::Demote => people.shared_sort_by_key(|person| {
+            clears(list_votes.saturating_sub(person.votes), list_votes).then_some(Reverse(person.votes))
+        }),
     }
 }

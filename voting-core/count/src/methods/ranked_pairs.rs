@@ -6,6 +6,7 @@
 use std::cmp::Reverse;
 
 use crate::pairwise::{Matrix, order};
+use crate::sorting::SharedSort as _;
 use crate::ties::Draw;
 use crate::{Amount, Equals, Gaps, Lot, Outcome, Pairs, Profile, RankedMethod, Settings, Tie, TiePurpose};
 
@@ -38,7 +39,8 @@ impl RankedMethod for RankedPairs {
             place[usize::from(option)] = at;
         }
         let mut victories = victories(profile, &matrix);
-        victories.sort_by_key(|v| (Reverse(v.won), v.lost, place[usize::from(v.winner)], Reverse(place[usize::from(v.loser)])));
+        victories
+            .shared_sort_by_key(|v| (Reverse(v.won), v.lost, place[usize::from(v.winner)], Reverse(place[usize::from(v.loser)])));
 
         // The transitive closure of the victories locked in so far.
         let mut above = vec![false; matrix.size * matrix.size];

@@ -4,6 +4,7 @@ use super::outlook::ways_to_decide;
 use super::{Pipeline, Question, Sheet};
 use crate::BallotForm;
 use crate::bylaws::TieStep;
+use crate::sorting::SharedSort as _;
 use crate::sorting::SortOptions as _;
 
 /// The most counts that are tried. With more ways than that, only those keep a seat who were elected before the tie.
@@ -27,7 +28,7 @@ impl Pipeline<'_> {
         let before = &mut sheet.findings.seated;
         before.retain(|seated| findings.seated.iter().any(|certain| certain.who == seated.who));
         findings.seated.retain(|certain| before.iter().all(|seated| seated.who != certain.who));
-        findings.seated.sort_by_key(|seated| self.place_in_order(&sheet.outcome.order, &seated.who));
+        findings.seated.shared_sort_by_key(|seated| self.place_in_order(&sheet.outcome.order, &seated.who));
         sheet.working.either_way = findings.seated.iter().map(|seated| seated.who.clone()).collect();
         before.append(&mut findings.seated);
         sheet.findings.passed_over.retain(|passed| !sheet.working.either_way.contains(&passed.who));

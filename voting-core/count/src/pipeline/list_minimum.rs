@@ -8,6 +8,7 @@ use super::slates::Person;
 use crate::TiePurpose;
 use crate::bylaws::{IfTooFew, Limit};
 use crate::findings::{Findings, PassedOver, Reason, Shortfall};
+use crate::sorting::SharedSort as _;
 
 /// The one minimum that lists can have.
 #[derive(Clone, Copy)]
@@ -79,7 +80,7 @@ impl<'a> Allotment<'a> {
                 groups.push(equal.to_vec());
             }
         }
-        best_claims.sort_by(|one, other| one.compare(*other));
+        best_claims.shared_sort_by(|one, other| one.compare(*other));
         if let Some(line) = best_claims.get(number - 1) {
             groups.retain(|group| group.iter().any(|at| self.seats[*at].claim.compare(*line).is_le()));
         }
@@ -164,7 +165,7 @@ impl<'a> Allotment<'a> {
     }
 
     fn remove(&mut self, mut seats: Vec<usize>) {
-        seats.sort_unstable();
+        seats.shared_sort_by(Ord::cmp);
         for at in seats.into_iter().rev() {
             self.seats.remove(at);
         }

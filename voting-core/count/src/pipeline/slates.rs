@@ -6,6 +6,7 @@ use super::{Figures, Pipeline};
 use crate::bylaws::{BallotKind, Labelled, ListOrder, Lists, TieStep};
 use crate::chain::lowest_first;
 use crate::findings::{Findings, Who};
+use crate::sorting::SharedSort as _;
 
 /// A list as it competes.
 pub(super) struct Slate<'a> {
@@ -118,7 +119,7 @@ fn order_equals(people: &mut [Person<'_>], steps: &[TieStep]) {
     for step in steps.iter().rev() {
         let TieStep::Lowest(label) = step else { continue };
         for equal in people.chunk_by_mut(Person::is_tied_with) {
-            equal.sort_by_key(|person| lowest_first(person.labels.get(label)));
+            equal.shared_sort_by_key(|person| lowest_first(person.labels.get(label)));
         }
     }
 }
@@ -137,8 +138,8 @@ fn arrange(people: &mut [Person<'_>], rules: &Lists, list_votes: u64) {
         person.placed_by = is_moved.then_some(person.votes);
     }
     if rules.order == ListOrder::Demote {
-        people.sort_by_key(|person| person.placed_by.map(Reverse));
+        people.shared_sort_by_key(|person| person.placed_by.map(Reverse));
     } else {
-        people.sort_by_key(|person| Reverse(person.placed_by));
+        people.shared_sort_by_key(|person| Reverse(person.placed_by));
     }
 }

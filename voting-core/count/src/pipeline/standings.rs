@@ -2,7 +2,6 @@
 
 use std::borrow::Cow;
 use std::cmp::Ordering;
-use std::collections::BTreeSet;
 
 use super::Pipeline;
 use crate::bylaws::{BallotKind, TieStep};
@@ -12,6 +11,7 @@ use crate::findings::BrokenTie;
 use crate::methods::{put_in_order, transfer};
 use crate::pairwise::Matrix;
 use crate::sorting::SortOptions as _;
+use crate::sorting::set_of;
 use crate::ties::Draw;
 use crate::{CountMethodId, Method, Outcome, Profile, RankedMethod, Role, Step, Tie, TieBreak, TiePurpose, Ties};
 
@@ -71,7 +71,7 @@ impl Pipeline<'_> {
         let mut outcome = question.by_sums();
         let supported = outcome.order.iter().take_while(|option| yes(**option) > 0).count();
         outcome.order[..supported].sort_options(&compare);
-        let out: BTreeSet<u16> = out.iter().copied().collect();
+        let out = set_of(out.iter().copied());
         let mut order = outcome.order[..supported].to_vec();
         if self.is_motion() {
             order = self.sides(order, out.contains(&0));

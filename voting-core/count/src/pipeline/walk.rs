@@ -9,6 +9,7 @@ use super::{Pipeline, Sheet};
 use crate::bylaws::StvLimits;
 use crate::chain::Chain;
 use crate::findings::{PassedOver, Reason};
+use crate::sorting::set_of;
 use crate::working::EarlierCount;
 use crate::{Role, Tie};
 
@@ -57,7 +58,7 @@ impl Pipeline<'_> {
     /// Returns those who have missed a condition or hold another office.
     fn leave_out(&self, sheet: &mut Sheet) -> Vec<u16> {
         let passed_over = &mut sheet.findings.passed_over;
-        let mut out: BTreeSet<u16> = passed_over.iter().filter_map(|passed| passed.who.option).collect();
+        let mut out = set_of(passed_over.iter().filter_map(|passed| passed.who.option));
         if self.question.bylaws.one_office {
             for option in self.question.standing().filter(|option| self.role(*option) == Role::Person) {
                 if let Some(barred) = self.question.other_office(&self.question.who(option))
@@ -83,7 +84,7 @@ impl<'a> Walk<'a> {
             seated: Vec::new(),
             ties: field.tie.iter().cloned().collect(),
             room: Room::new(question.bylaws, chain.labels, &field.pool, question.contest.seats - unwanted, unwanted),
-            pool: field.pool.iter().copied().collect(),
+            pool: set_of(field.pool.iter().copied()),
             unclaimed: if question.contest.method.transfers_votes() { winners } else { question.contest.seats },
             passed: Vec::new(),
         }

@@ -14,6 +14,7 @@ use std::collections::HashMap;
 use std::io::BufRead;
 
 use voting_count::MAX_SCORE;
+use voting_count::internal::SharedSort as _;
 use voting_count::ranking::RankingWriter;
 use voting_count::text::tidied;
 
@@ -244,7 +245,7 @@ impl Parser<'_> {
                 tier.push((*score, place));
             }
             if rank.is_by_score && tier.iter().any(|(score, _)| score.is_some()) {
-                tier.sort_by_key(|(score, _)| std::cmp::Reverse(*score));
+                tier.shared_sort_by_key(|(score, _)| std::cmp::Reverse(*score));
                 for equal in tier.chunk_by(|(one, _), (other, _)| one == other) {
                     ranking.rank(equal.iter().map(|(_, place)| *place));
                 }
@@ -256,7 +257,7 @@ impl Parser<'_> {
         self.collector.add(times, &ranking).map_err(|error| error.at(line))?;
         if self.options.expects_scores() && times > 0 {
             self.has_scores |= !scores.is_empty();
-            scores.sort_unstable();
+            scores.shared_sort_by(Ord::cmp);
             let within = |(place, score): (u16, u64)| {
                 u16::try_from(score).ok().filter(|score| *score <= MAX_SCORE).map(|score| (place, score))
             };

@@ -129,7 +129,8 @@ fn write_ranking(ranks: &str, options: usize, ranking: &mut RankingWriter) -> Re
     let mut ranked = Vec::with_capacity(options);
     for (option, sign) in (0_u16..).zip(ranks.chars()).filter(|(_, sign)| *sign != UNRANKED) {
         let rank = sign.to_digit(RADIX).filter(|rank| (1..=options.max(9)).contains(&(*rank as usize)));
-        ranked.push((rank.ok_or_else(|| format!("`{}` is neither a rank nor `{UNRANKED}`", sign.escape_debug()))?, option));
+        let rank = rank.ok_or_else(|| format!("`{}` is neither a rank nor `{UNRANKED}`", sign.escape_debug()))?;
+        ranked.push((u64::from(rank), option));
     }
     ranked.sort_unstable();
     ranking.clear();

@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 use std::collections::HashMap;
 
 use unicode_normalization::UnicodeNormalization as _;
+use voting_count::internal::SharedSort as _;
 use voting_count::text::{distinct_part, text_of_cell, tidied};
 use voting_count::{MAX_OPTIONS, MAX_TITLE_BYTES};
 
@@ -132,7 +133,7 @@ impl Names {
         let display_names = self.display_names();
         let mut order: Vec<(&DisplayName, usize)> = display_names.iter().zip(0..).collect();
         if let Some(others) = order.get_mut(self.first..) {
-            others.sort_unstable_by(|(one, _), (other, _)| one.name.cmp(&other.name));
+            others.shared_sort_by(|(one, _), (other, _)| one.name.cmp(&other.name));
         }
         let mut places = vec![0; order.len()];
         for (place, (_, before)) in (0u16..).zip(&order) {
@@ -154,7 +155,7 @@ impl Names {
         }
         let mut written: Vec<_> = written.into_iter().collect();
         // Listed names have line 0.
-        written.sort_unstable_by(|((one, name), (times, line)), ((other, second), (again, after))| {
+        written.shared_sort_by(|((one, name), (times, line)), ((other, second), (again, after))| {
             (one, Reverse(*line == 0), Reverse(times), name).cmp(&(other, Reverse(*after == 0), Reverse(again), second))
         });
         written.dedup_by_key(|((place, _), _)| *place);
@@ -187,7 +188,7 @@ impl Names {
     /// Returns notes on similar names that may be one candidate.
     fn alike(&self, display_names: &[DisplayName]) -> Vec<Note> {
         let mut keys: Vec<_> = self.by_key.iter().map(|(key, place)| ((without_markup(key), side(key)), *place)).collect();
-        keys.sort_unstable_by(|((one, _), first), ((other, _), second)| (one, first).cmp(&(other, second)));
+        keys.shared_sort_by(|((one, _), first), ((other, _), second)| (one, first).cmp(&(other, second)));
         let pairs = keys.iter().enumerate().flat_map(|(at, one)| keys.iter().skip(at + 1).map(move |other| (one, other)));
         let alike = pairs.filter(|(((one, says), _), ((other, also), _))| {
             one == other || differ_by_one_letter(one, other) || (says.is_some() && says == also)

@@ -3,6 +3,7 @@
 use std::fmt::Write as _;
 
 use voting_count::Step;
+use voting_count::internal::SharedSort as _;
 
 use super::counts::OneCount;
 use super::explained::Person;
@@ -311,7 +312,7 @@ fn hemicycle(counted: &FileCount) -> String {
             places.push((angle, radius(row)));
         }
     }
-    places.sort_by(|(a, r), (b, s)| a.total_cmp(b).then(r.total_cmp(s)));
+    places.shared_sort_by(|(a, r), (b, s)| a.total_cmp(b).then(r.total_cmp(s)));
     let size = (150.0 / rows as f64).min(std::f64::consts::PI * 280.0 / (seats.len() as f64 / rows as f64 + 1.0)).min(52.0) * 0.42;
     let dots: String = places
         .iter()
