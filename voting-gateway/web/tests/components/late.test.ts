@@ -123,3 +123,11 @@ it('reminds the office of an added voter until their link has been shown', async
   await settled();
   expect(allByText('still needs their voting link')).toEqual([]);
 });
+
+it('says why an address is refused', async () => {
+  await openForm({});
+  await fill(LABEL, 'gus@example');
+  await fill('Full name', 'Gus Hall');
+  await press('Request approval');
+  expect((await sees(/^Some lines in the list/)).parentElement?.textContent).toMatch(/gus@example.* is not an email address/);
+});

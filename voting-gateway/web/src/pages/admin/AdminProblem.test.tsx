@@ -14,10 +14,13 @@ it.each(['out_of_order', 'no_run_off'])('gives the gateway’s reason in the rea
   expect(screen.queryByText(DETAIL)).toBeNull();
 });
 
-it('gives the English reason in a language that the gateway has none for', async () => {
-  await show(<AdminProblem error={refusal('out_of_order')} />, ['admin'], 'en');
-  expect((await screen.findByText(DETAIL)).lang).toBe('en');
-});
+it.each(['out_of_order', 'invalid_voters', 'empty_roll', 'forbidden'])(
+  'gives the English reason if there is no translation: %s',
+  async (code) => {
+    await show(<AdminProblem error={refusal(code)} />, ['admin'], 'en');
+    expect((await screen.findByText(DETAIL)).lang).toBe('en');
+  },
+);
 
 it('blames nobody for a step that does not suit the phase', async () => {
   await show(<AdminProblem error={new Problem({ code: 'wrong_phase', status: 409 })} />, ['admin'], 'en');

@@ -4,10 +4,13 @@ import { inLanguage } from '../../i18n/inLanguage';
 import type { MessageKey } from '../../i18n/messages';
 import { Button } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
-import { ProblemNotice } from '../../ui/problems';
+import { isCurable, ProblemNotice, useProblemText } from '../../ui/problems';
 import type { Step } from './checklist';
 import { Translated } from './Differences';
+import { ProblemText } from './list/ProblemText';
 import { placeOf, stepOf } from './refusal';
+
+const LINES_LISTED = 10;
 
 interface AdminProblemProps {
   error: unknown;
@@ -21,17 +24,26 @@ interface AdminProblemProps {
 /** Shows a problem, with the organisers' text for its code if there is one, and the gateway's reason in their language. */
 export function AdminProblem({ error, onRetry, onFix, current }: AdminProblemProps) {
   const t = useTranslations();
+  const problemText = useProblemText();
   const problem = problemFrom(error);
   const step = stepOf(problem);
-  const reason = inLanguage(problem.translations, useLocale());
+  const isTranslated = inLanguage(problem.translations, useLocale()) !== undefined;
+  // The gateway translates the reasons that organisers need. Their English is often in `detail` alone.
+  const hasReason = isTranslated || (problem.detail !== '' && Object.keys(problem.translations ?? {}).length > 0);
   // Only the pages of nominations have the first two tables.
   const key = ['nominations', 'nominate', 'admin'].map((section) => `${section}.problems.${problem.code}` as MessageKey).find((one) => t.has(one));
-  if (key === undefined && reason === undefined) return <ProblemNotice error={problem} onRetry={onRetry} urgent />;
+  // The usual notice would show such a text instead of the reason.
+  const isCommon = hasReason && !isTranslated && !isCurable(problem) && t.has(`problems.common.${problem.code}` as MessageKey);
+  if (key === undefined && !isTranslated && !isCommon) return <ProblemNotice error={problem} onRetry={onRetry} urgent />;
+  const isList = problem.code === 'invalid_voters';
+  const lines = isList ? problem.lines.slice(0, LINES_LISTED) : [];
   return (
     <Notice tone="danger" title={t('common.failed')} urgent>
+      {key === undefined && isCommon && <p>{problemText(problem)}</p>}
       {key && <p>{problem.field === undefined || ['invalid_proceeding', 'invalid_nomination', 'no_partner'].includes(problem.code) ? t(key) : <FieldFault field={problem.field} limit={problem.limit} />}</p>}
       {/* Only the gateway knows why it refused a definition, a nomination, a strike, a correction or a step of a meeting, which authorities are outdated, what the partner said, and how to get enough people. */}
-      {(reason !== undefined || ['invalid_definition', 'authorities_outdated', 'invalid_proceeding', 'out_of_order', 'invalid_nomination', 'nominations_open', 'partner_refuses', 'invalid_strike', 'invalid_correction', 'group_needed', 'too_few_people'].includes(problem.code)) && <p><Translated message={problem.detail} translations={problem.translations} /></p>}
+      {(hasReason || (isList && lines.length === 0) || ['invalid_definition', 'authorities_outdated', 'invalid_proceeding', 'out_of_order', 'invalid_nomination', 'nominations_open', 'partner_refuses', 'invalid_strike', 'invalid_correction', 'group_needed', 'too_few_people'].includes(problem.code)) && <p><Translated message={problem.detail} translations={problem.translations} /></p>}
+      {lines.map((line) => <p key={`${line.line} ${line.message}`}><ProblemText problem={line} /></p>)}
       {problem.requestId && <p className="small muted">{t('common.requestId', { id: problem.requestId })}</p>}
       {onFix && step && (step !== current || problem.field !== undefined) && (
         <Button onClick={() => onFix(step, problem.field)}>
