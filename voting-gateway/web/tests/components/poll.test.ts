@@ -16,6 +16,7 @@ import {
   stored,
   tick,
   toStep,
+  user,
   visit,
 } from './kit';
 
@@ -99,4 +100,20 @@ it('keeps a choice between answers a poll in the editor', async () => {
   await eventually(async () => expect((await field('Title')).value).toBe('Where to?'));
   await toStep('Dates');
   expect((await stored(await draftId())).contests[0]?.thresholds).toMatchObject({ ties: 'fail', quorum_of: 'weight' });
+});
+
+it('says why a list on one line is refused', async () => {
+  await ask('Lunch or dinner?', ['Lunch', 'Dinner'], 'Ann, Ben, Cem, Dee');
+  await sees(/Write one name on each line/);
+});
+
+it('moves on to the next answer with Enter, and starts nothing', async () => {
+  await ask('Lunch or dinner?', ['Lunch', 'Dinner'], 'Ann\nBen\nCem');
+  await sees(/^3 voters/);
+  await user.click(await field('Question'));
+  for (const next of ['poll-answer-0', 'poll-answer-1', 'poll-answer-2', 'poll-voters']) {
+    await user.keyboard('{Enter}');
+    expect(document.activeElement?.id).toBe(next);
+  }
+  expect(location.pathname).toBe('/app/admin/poll');
 });

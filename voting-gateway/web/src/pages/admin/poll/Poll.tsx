@@ -1,6 +1,6 @@
 /** A quick vote on one screen: the question, its answers, who votes, and Start. */
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import { type FormEvent, type ReactNode, useState } from 'react';
+import { type FormEvent, type KeyboardEvent, type ReactNode, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { useLocation } from 'wouter';
 import '../../../styles/vote.css';
@@ -86,6 +86,14 @@ function Form({ members }: { members: number }): ReactNode {
     setTyped(next.every((one) => one.trim() !== '') ? [...next, ''] : next);
   };
 
+  // Enter would otherwise start the vote while its answers are still being typed.
+  const moveOn = (event: KeyboardEvent, place: number): void => {
+    if (event.key !== 'Enter' || event.nativeEvent.isComposing) return;
+    event.preventDefault();
+    const afterAnswers = who === 'list' ? 'poll-voters' : 'poll-outlook';
+    document.getElementById(place < typed.length ? `poll-answer-${place}` : afterAnswers)?.focus();
+  };
+
   const toEditor = async (): Promise<void> => {
     // The editor reads tables. It gets a list with faults as it was typed, and points them out.
     const read = voters !== null && hasVoters ? await queries.fetchQuery(asked).catch(() => undefined) : undefined;
@@ -117,6 +125,7 @@ function Form({ members }: { members: number }): ReactNode {
               error={shown.question}
               value={question}
               onChange={({ target }) => setQuestion(target.value)}
+              onKeyDown={(event) => moveOn(event, 0)}
               autoComplete="off"
             />
             {typed.map((answer, place) => (
@@ -128,6 +137,7 @@ function Form({ members }: { members: number }): ReactNode {
                 error={place < 2 && answer.trim() === '' ? shown.answers : undefined}
                 value={answer}
                 onChange={({ target }) => setAnswer(place, target.value)}
+                onKeyDown={(event) => moveOn(event, place + 1)}
                 autoComplete="off"
               />
             ))}
