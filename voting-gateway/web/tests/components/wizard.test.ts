@@ -174,8 +174,9 @@ it('has ties go by the order of the list, and rankings by the settings of their 
   await choose('If there is a tie in a later stage', 'Earlier stages are ignored');
   expect(allByText(/unranked candidates/i)).toHaveLength(0);
   await saveAndReach('Dates');
-  const { tie_order, unranked, earlier_stages } = await contestOf(id);
-  expect([tie_order?.length, unranked, earlier_stages]).toEqual([2, undefined, 'ignore']);
+  const { tie_order, rules, unranked, earlier_stages } = await contestOf(id);
+  // An order for ties would exclude whoever is listed first.
+  expect([tie_order, rules, unranked, earlier_stages]).toEqual([undefined, { ties: ['listed'] }, undefined, 'ignore']);
 });
 
 it('has names stand in an order drawn for each voter, if that is wanted, and never yes and no', async () => {

@@ -11,6 +11,7 @@ import type { Contest, Election, Method, NewContest, NewElection, TieRule } from
 import { isPartyList, usesScores } from 'voting-sdk/ballot/form';
 import { isForPeopleOnLists, rulesOf } from 'voting-sdk/bylaws/cells';
 import { isMotion } from '../elections/answers';
+import { isProposal } from '../elections/roles';
 import { hasTrustees } from '../sealed/sealing';
 import { audienceFrom, audienceToApi, EVERYONE, groupsFrom, groupToApi, type StoredElection } from './audience';
 import { newKey } from './keys';
@@ -102,13 +103,38 @@ export function withReopen(options: readonly OptionDraft[], name: string | null)
 export function asMethod(question: QuestionDraft, chosen: Method | Further): QuestionDraft {
   const { method, rules } = countBy(question, chosen);
   const isNominated = question.isNominated && isForPeople(question) && !isPartyList(method);
-  return { ...question, kind: null, method, rules, isNominated, options: supportedRules(method, rules).reopen ? question.options : withReopen(question.options, null) };
+  return { ...question, kind: null, method, rules, isNominated, usualWay: undefined, options: supportedRules(method, rules).reopen ? question.options : withReopen(question.options, null) };
+}
+
+/** Returns the majority and the rule for ties under another kind. Those that the earlier kind had not set were chosen, and stay. */
+function chosenRules({ kind: before, majority, ties, isPoll }: QuestionDraft, kind: Kind): Pick<QuestionDraft, 'majority' | 'ties'> {
+  const usual = RULES[before ?? 'post'];
+  const usualTies = isPoll ? 'fail' : usual.ties;
+  const keepsTies = ties !== null && ties !== usualTies && kind !== 'formalMotion';
+  return { majority: majority === usual.majority ? RULES[kind].majority : majority, ties: keepsTies ? ties : RULES[kind].ties };
+}
+
+/** Drops the rules that a kind cannot have. */
+function fittedTo(question: QuestionDraft, kind: Kind): QuestionDraft {
+  if (kind === 'date') return { ...question, options: withReopen(question.options, null) };
+  if (kind !== 'motion' && kind !== 'formalMotion') return question;
+  const { substitutes: _substitutes, one_office: _office, limits: _limits, stv_limits: _stv, ...rules } = question.rules;
+  if (kind === 'motion') return { ...question, rules, options: withReopen(question.options, null) };
+  // A tied motion either fails or is decided by a person.
+  return { ...question, rules: { ...rules, ties: rules.ties?.at(-1) === 'person' ? ['person'] : undefined } };
+}
+
+/** Whether the result will say carried or not. For "Yes or no", the count goes by the words of the answers. */
+export function decidesMotion(question: QuestionDraft): boolean {
+  if (question.kind !== 'motion') return question.kind === 'formalMotion';
+  const options = optionsOf(question);
+  return options.length === 0 || isProposal({ method: question.method, options });
 }
 
 /** Applies a preset. A motion gets `answers` as its options, unless the user has typed others. */
 export function asKind(question: QuestionDraft, kind: Kind, answers: readonly string[]): QuestionDraft {
   const plain = isForPeopleOnLists(question.rules) ? asMethod(question, 'plurality') : question;
-  const preset = { ...asMethod(plain, RULES[kind].method), ...RULES[kind], kind, isPoll: undefined };
+  const preset = { ...asMethod(fittedTo(plain, kind), RULES[kind].method), ...RULES[kind], ...chosenRules(question, kind), kind, isPoll: undefined };
   preset.isNominated &&= isForPeople(preset);
   const named = (names: readonly string[]): OptionDraft[] => names.map((name) => ({ ...newOption(), name }));
   if (kind === 'formalMotion') return { ...preset, answers: named(answers) };
@@ -287,7 +313,9 @@ export function contestOf(question: QuestionDraft): Omit<ContestRequest & Contes
   const options = optionsOf(question).map(({ name, description, withdrawn }) => ({ name: name.trim(), description: description.trim(), withdrawn }));
   const required = majorityToApi(takes.thresholds ? question : { ...question, majority: 'most-votes' });
   const quorum = question.quorum ?? 0;
-  const quorumOf = quorum > 0 || (takes.thresholds && question.isPoll) ? question.quorumOf : 'voters';
+  // In a count by head, the editor shows a plain quorum as one of voters.
+  const keepsBase = quorum > 0 ? !question.isByHead : takes.thresholds && question.isPoll;
+  const quorumOf = keepsBase ? question.quorumOf : 'voters';
   // Steps for ties, if the method can use any, take the place of the question's rule.
   const hasSteps = documentOf(question, [])?.ties !== undefined;
   const tied = !hasSteps ? tiesOf(question) : question.kind === 'formalMotion' ? 'fail' : 'lot';

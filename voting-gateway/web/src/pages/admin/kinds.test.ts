@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Election } from 'voting-sdk/api/types';
 import { draftIssues } from './checklist';
-import { asKind, contestOf, draftFrom, draftFromTemplate, newDraft, newOption, newQuestion, toApi } from './draft';
+import { asKind, contestOf, draftFrom, draftFromTemplate, newDraft, newOption, newQuestion, toApi, withReopen } from './draft';
 import { kindOf } from './kinds';
 import { KINDS, type QuestionDraft } from './model';
 import { optionsIn } from './steps/OptionsEditor';
@@ -41,6 +41,36 @@ describe('what is voted on', () => {
     expect(namesOf(asKind(motion, 'post', ANSWERS))).toEqual(['', '']);
     const people = { ...newQuestion(), options: options('Ada', '') };
     expect(namesOf(asKind(people, 'motion', ANSWERS))).toEqual(['Ada', '']);
+  });
+});
+
+describe('another kind', () => {
+  const post: QuestionDraft = { ...newQuestion(), options: options('Ada', 'Bob') };
+
+  it.each(['motion', 'formalMotion', 'seats', 'date'] as const)('keeps the majority that was chosen: %s', (kind) => {
+    expect(contestOf(asKind({ ...post, majority: 'two-thirds' }, kind, ANSWERS)).majority).toBe('two-thirds');
+  });
+
+  it('keeps the rule for ties that was chosen, unless a motion cannot have it', () => {
+    expect(contestOf(asKind({ ...post, ties: 'fail' }, 'seats', ANSWERS)).ties).toBe('fail');
+    expect(contestOf(asKind({ ...post, ties: 'listed' }, 'seats', ANSWERS)).tie_order).toEqual(['Ada', 'Bob']);
+    for (const chosen of [{ ties: 'listed' }, { rules: { ties: ['listed'] } }] satisfies Partial<QuestionDraft>[]) {
+      const { ties, tie_order, rules } = contestOf(asKind({ ...post, ...chosen }, 'formalMotion', ANSWERS));
+      expect([ties, tie_order, rules]).toEqual(['fail', undefined, undefined]);
+    }
+    expect(asKind({ ...post, rules: { ties: ['person'] } }, 'formalMotion', ANSWERS).rules.ties).toEqual(['person']);
+  });
+
+  it('does not keep what only the earlier kind had set', () => {
+    expect(asKind(asKind(post, 'motion', ANSWERS), 'post', ANSWERS)).toMatchObject({ majority: 'most-votes', ties: null });
+    expect(asKind({ ...post, ties: 'fail', isPoll: true }, 'seats', ANSWERS).ties).toBeNull();
+  });
+
+  it('leaves the rules for electing people out of a motion', () => {
+    const empty = newQuestion();
+    const ruled = { ...empty, options: withReopen(empty.options, 'Re-open'), rules: { substitutes: 1, one_office: true } };
+    const motion = asKind(ruled, 'motion', ANSWERS);
+    expect([namesOf(motion), contestOf(motion).reopen, contestOf(motion).rules]).toEqual([ANSWERS, undefined, undefined]);
   });
 });
 

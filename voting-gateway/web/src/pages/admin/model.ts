@@ -78,7 +78,9 @@ export interface QuestionDraft {
   quorumOf: QuorumBase;
   /** Keeps `quorumOf` without a quorum, where it marks a poll. Otherwise it is left over from a quorum that was removed. */
   isPoll?: boolean;
-  /** Null for the default, which depends on the options; `listed` if their order decides. */
+  /** How voters answered before the rules gave them another ballot. Removing that ballot brings it back. */
+  usualWay?: Pick<QuestionDraft, 'kind' | 'min' | 'max'> & { method: Method | Exclude<NonNullable<Bylaws['method']>, Method> };
+  /** Null for the default, which depends on the options; `listed` if they are the order for ties. */
   ties: TieRule | 'listed' | null;
   /** The method's non-default settings. */
   settings: SettingValues;

@@ -1,5 +1,6 @@
 import { createElement, type ReactNode } from 'react';
 import { expect, it } from 'vitest';
+import { METHODS } from 'voting-sdk/api/counting';
 import type { Contest } from 'voting-sdk/api/types';
 import { catalogueOf, sectionOf } from '../../i18n/catalogues';
 import { useRuleName } from '../result/useRuleName';
@@ -63,4 +64,21 @@ it('heads a result with the rule that decided it', () => {
   );
   expect(nameOf(motion(1, 1))).toBe('Needs at least 100\u00a0% of the votes cast');
   expect(nameOf(contestOf('a b'))).toBe('Most votes win');
+});
+
+it.each(METHODS)('says whom an order for ties picks in %s', (method) => {
+  const excludes = method === 'instant-runoff' || method.endsWith('-stv');
+  const words = excludes
+    ? 'In a tie for last place, whoever is listed first is excluded.'
+    : 'A tie goes to whoever is listed first.';
+  expect(linesOf(contestOf('a b', { method, tie_order: ['a', 'b'] }))).toContain(`${words} The order was drawn in advance.`);
+});
+
+it('names the order for ties if each voter sees another', () => {
+  const words = 'For ties, the names are listed in this order: a, b, c.';
+  for (const rule of [{ tie_order: ['a', 'b', 'c'] }, { rules: { ties: ['listed'] } }]) {
+    expect(linesOf(contestOf('a b c', { ...rule, order: 'drawn' }))).toContain(words);
+    expect(linesOf(contestOf('a b c', rule))).not.toContain(words);
+  }
+  expect(linesOf(contestOf('a b c', { order: 'drawn' }))).not.toContain(words);
 });

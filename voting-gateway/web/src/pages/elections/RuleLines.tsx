@@ -3,6 +3,7 @@ import type { Contest } from 'voting-sdk/api/types';
 import { factsOf, hasThresholds } from 'voting-sdk/ballot/form';
 import { rulesOf } from 'voting-sdk/bylaws/rulesOf';
 import { useMethodTitle } from '../../i18n/methods';
+import { isolate } from '../../ui/format';
 import { isMotion } from './answers';
 import { majorityOf, type Rule, useMajorityWords } from './majority';
 import { hasOwnBallot } from './ownRules';
@@ -24,7 +25,10 @@ export function RuleLines({ contest, withMethod, brief }: RuleLinesProps) {
   const isCountedOnce = hasThresholds(method) && !rulesOf(contest).method;
   const fails = ties === 'fail';
   const isYesOrNo = isMotion(options.map(({ name }) => name));
-  const tie = order ? 'listed' : !fails ? 'lot' : isYesOrNo ? 'motion' : 'nobody';
+  const { form, equalRanks } = factsOf(method);
+  // Where votes are transferred, an order for ties also picks who is excluded.
+  const listed = form === 'ranking' && !equalRanks ? 'excluded' : 'listed';
+  const tie = order ? listed : !fails ? 'lot' : isYesOrNo ? 'motion' : 'nobody';
   const needs = share ? t('needs', { share, motion: String(motion || isYesOrNo) }) : motion && t('moreFor');
   const ignoresBlank = contest.allow_blank && (majorityOf(contest)?.base ?? 'cast') === 'cast';
   return (
@@ -38,6 +42,9 @@ export function RuleLines({ contest, withMethod, brief }: RuleLinesProps) {
       {percent > 0 && <li>{t(of === 'weight' ? 'quorum.weight' : 'quorum.voters', { percent })}</li>}
       {/* A multi-round count breaks most ties by earlier rounds. A motion's majority already says what a tie means. */}
       {((isCountedOnce && !brief) || fails || order) && !motion && !rulesOf(contest).ties && <li>{t(`ties.${tie}`)}</li>}
+      {contest.order === 'drawn' && (order || rulesOf(contest).ties?.includes('listed')) && (
+        <li>{t('ties.order', { names: options.map(({ name }) => isolate(name)).join(', ') })}</li>
+      )}
       {unranked === 'no-opinion' && <li>{t('noOpinion')}</li>}
     </ul>
   );

@@ -105,7 +105,7 @@ export function VoteEditor({ meeting, stored, onLeave }: EditorProps & { stored?
   const t = useTranslations('chair.editor');
   const [first] = useState(() => withMeetingTies(meeting, firstDraft(meeting, stored)));
   const [edited, setDraft] = useState(first);
-  // Adding a question, or choosing its kind, clears the rule for ties.
+  // Adding a question, or choosing its kind, may clear the rule for ties.
   const draft = withMeetingTies(meeting, edited);
   const [hasPaper, setHasPaper] = useState(first.paper !== null);
   const [isTried, setIsTried] = useState(false);

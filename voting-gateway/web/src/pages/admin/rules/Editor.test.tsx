@@ -10,7 +10,9 @@ import { QuestionsStep } from '../steps/QuestionsStep';
 import { InMeeting } from '../steps/questionFields';
 import { type OpenQuestion, useOpenQuestion } from '../useOpenQuestion';
 import { Vacancies } from '../Vacancies';
+import { withFile } from './file';
 import { allWritten, withTies } from './forms';
+import { asBallot } from './SeatFields';
 import { deleteRules, type Reading, type ReadingRequest, readRules, type SavedRules, saveRules } from './service';
 
 const saved = vi.hoisted((): SavedRules[] => []);
@@ -258,12 +260,94 @@ it('says that a plain quorum counts voters in a count by head, and writes one by
 });
 
 it.each([
-  ['instant-runoff', 'Earlier stages are ignored.', ['listed']],
-  ['scottish-stv', 'Earlier stages of the count are compared first.', ['earlier-stages', 'listed']],
-] as const)('says and saves what %s does before it follows the ballot’s order', async (method, words, steps) => {
+  ['instant-runoff', 'Earlier stages are ignored.'],
+  ['scottish-stv', 'Earlier stages of the count are compared first.'],
+] as const)('says what a stored order for ties does in %s, and keeps it until another rule is chosen', async (method, words) => {
   await show({ method, ties: 'listed' });
-  expect(sentences()).toContain(`A tie goes to whoever is listed first. ${words}`);
-  expect(allWritten(current).rules.ties).toEqual(steps);
+  expect(sentences()).toContain(`In a tie for last place, whoever is listed first is excluded. ${words}`);
+  expect(requestOf(allWritten(current))).toMatchObject({ tie_order: ['Ada', 'Bob', 'Cyd'], rules: undefined });
+  await pressNamed('Change Ties');
+  await set('If there is a tie in a later stage', 'ignore');
+  await waitFor(() => expect(requestOf(current)).toMatchObject({ tie_order: ['Ada', 'Bob', 'Cyd'], earlier_stages: 'ignore' }));
+  await set('If there is a tie', 'listed');
+  await sends({ ties: ['listed'] });
+  await pressNamed('Remove Ties');
+  await sends(undefined);
+  expect(requestOf(current).tie_order).toBeUndefined();
+});
+
+it.each(['instant-runoff', 'scottish-stv', 'wigm-stv', 'meek-stv'] as const)(
+  'favours whoever is listed first in %s',
+  async (method) => {
+    await show({ method });
+    await pressNamed('Change Ties');
+    await set('If there is a tie', 'listed');
+    await sends({ ties: ['earlier-stages', 'listed'] });
+    expect(requestOf(current).tie_order).toBeUndefined();
+  },
+);
+
+it('goes on favouring whoever is listed first when the method changes', async () => {
+  await show({ ties: 'listed' });
+  await set('What voters do', 'rank');
+  await sends({ ties: ['earlier-stages', 'listed'] });
+  expect(requestOf(current).tie_order).toBeUndefined();
+  await press('More kinds of vote');
+  await screen.findByText('Condorcet (ranked pairs)');
+  await set('Kind of vote', 'ranked-pairs');
+  await sends(undefined);
+  expect(requestOf(current).tie_order).toEqual(['Ada', 'Bob', 'Cyd']);
+  const { question } = withFile(current, { method: 'instant-runoff' }, { method: 'instant-runoff' });
+  expect([requestOf(question).rules, requestOf(question).tie_order]).toEqual([{ ties: ['earlier-stages', 'listed'] }, undefined]);
+});
+
+it('says which order decides a tie if each voter sees another', async () => {
+  await show({ ties: 'listed', order: 'drawn' });
+  expect(sentences()).toContain(
+    'A tie goes to whoever is listed first. The order on this page applies, not the one that a voter sees.',
+  );
+});
+
+const named = (...names: string[]) => names.map((name) => ({ ...newOption(), name }));
+
+it('warns that reworded answers make an election of “Yes or no”, and speaks of no motion', async () => {
+  await show({ ...asKind(newQuestion(), 'motion', []), options: named('Yes, sell the boat', 'No, keep it') });
+  await screen.findByText(/counted as an election.*choose “Motion”/);
+  expect(sentences().join()).not.toContain('motion');
+  expect(screen.queryByText(/a motion/i)).toBeNull();
+});
+
+it('does not warn of plain answers', async () => {
+  await show(asKind(newQuestion(), 'motion', ['Yes', 'No']));
+  expect(screen.queryByText(/counted as an election/)).toBeNull();
+  expect(sentences()).toContain('If the vote is tied, the motion is not carried.');
+});
+
+it('warns while a rule makes an election of a poll', async () => {
+  await show({ ...newQuestion(), options: named('Pizza', 'Soup'), ties: 'fail', quorumOf: 'weight', isPoll: true });
+  expect(screen.queryByText(/no longer a poll/)).toBeNull();
+  await add('Quorum');
+  await set('Quorum', '50%');
+  await screen.findByText(/no longer a poll/);
+  await pressNamed('Remove Quorum');
+  await waitFor(() => expect(screen.queryByText(/no longer a poll/)).toBeNull());
+});
+
+it.each([
+  ['post', 'plurality'],
+  ['post', 'instant-runoff'],
+  ['date', 'approval'],
+] as const)('returns to %s by %s when another ballot is removed', (kind, method) => {
+  const before = { ...asKind(newQuestion(), kind, []), method, options: named('Ada', 'Bob') };
+  const after = asBallot(asBallot(asBallot(before, 'yes-no'), 'points'), 'usual');
+  expect([after.kind, requestOf(after)]).toEqual([kind, requestOf(before)]);
+});
+
+it('has voters mark one when “Yes or no for each” is removed from a stored question', () => {
+  const stored: QuestionDraft = { ...newQuestion(), kind: null, method: 'approval', rules: { ballot: 'yes-no' } };
+  expect(asBallot(stored, 'usual')).toMatchObject({ kind: 'post', method: 'plurality' });
+  expect(asBallot({ ...asBallot(newQuestion(), 'yes-no'), seats: 3 }, 'usual')).toMatchObject({ kind: 'seats', seats: 3 });
+  expect(asBallot({ ...stored, rules: {} }, 'usual').method).toBe('approval');
 });
 
 it('keeps a further quorum while the first is retyped', async () => {

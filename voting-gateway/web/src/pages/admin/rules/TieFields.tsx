@@ -5,8 +5,8 @@ import { contestField } from '../fieldPath';
 import { SelectField } from '../fields';
 import { SettingFields } from '../SettingFields';
 import { HasCastingVote, type QuestionFieldsProps } from '../steps/questionFields';
-import { LAST_STEPS, type LastStep } from './controls';
-import { hasFurtherSteps, lastStepOf, withTies } from './forms';
+import { LAST_STEPS } from './controls';
+import { hasExcludingOrder, hasFurtherSteps, lastStepOf, withTies } from './forms';
 
 export function TieFields({ question, place, onChange }: QuestionFieldsProps): ReactNode {
   const t = useTranslations('admin.questions');
@@ -14,16 +14,18 @@ export function TieFields({ question, place, onChange }: QuestionFieldsProps): R
   const last = lastStepOf(question);
   const isMotion = question.kind === 'formalMotion';
   const steps = LAST_STEPS.filter((step) => !isMotion || step === 'person' || step === 'fail' || step === last);
-  const choices: (LastStep | 'file')[] = last ? steps : ['file', ...steps];
+  const excludes = hasExcludingOrder(question);
+  const shown = excludes ? 'excluded' : (last ?? 'file');
+  const choices: (typeof shown)[] = shown === last ? steps : [shown, ...steps];
   return (
     <>
       <SelectField
         id={contestField(place, 'ties')}
         label={t('ties')}
         hint={last && t(`tiesHint.${hasCastingVote && last === 'fail' ? 'casting' : last}`)}
-        value={last ?? 'file'}
+        value={shown}
         options={choices.map((value) => ({ value, label: t(`tieRules.${value}`) }))}
-        onChange={(chosen) => chosen !== 'file' && onChange(withTies(question, chosen))}
+        onChange={(chosen) => chosen !== 'file' && chosen !== 'excluded' && onChange(withTies(question, chosen))}
       />
       {last && !hasFurtherSteps(question) && (
         <SettingFields
@@ -31,7 +33,7 @@ export function TieFields({ question, place, onChange }: QuestionFieldsProps): R
           only="earlier-stages"
           onPaper={false}
           settings={question.settings}
-          onChange={(settings) => onChange(withTies(question, last, settings))}
+          onChange={(settings) => onChange(excludes ? { settings } : withTies(question, last, settings))}
         />
       )}
     </>

@@ -100,14 +100,28 @@ export function firstSteps(question: Ruled & Pick<QuestionDraft, 'settings'>): T
   return [rules.method === 'ers97' ? 'first-stages' : 'earlier-stages'];
 }
 
+/**
+ * Returns what keeps ties in favour of whoever is listed first, once a question has come to transfer votes. The plain rule is an order
+ * for ties, which would pick them for exclusion too.
+ */
+export function favouringFirst(before: QuestionDraft, next: QuestionDraft): Partial<QuestionDraft> | undefined {
+  if (next.ties !== 'listed' || transfersVotes(before.method) || !transfersVotes(next.method)) return undefined;
+  if (next.rules.ties?.length) return { ties: null };
+  return { ties: null, rules: { ...next.rules, ...withLastStep(next, 'listed') } };
+}
+
 /** Adds to the changes of a question. If they choose another method, its usual steps for ties replace those of the earlier one. */
 export function withUsualSteps(question: QuestionDraft, changes: Partial<QuestionDraft>): Partial<QuestionDraft> {
   const next = { ...question, ...changes };
   const { ties = [] } = next.rules;
   const isSameMethod = next.method === question.method && next.rules.method === question.rules.method;
   if (isSameMethod || ties.length === 0 || JSON.stringify(ties.slice(0, -1)) !== JSON.stringify(firstSteps(question)))
-    return changes;
-  return { ...changes, rules: { ...next.rules, ties: [...firstSteps(next), ...ties.slice(-1)] } };
+    return { ...changes, ...favouringFirst(question, next) };
+  // Without transfers the plain rule says the same, and ranked pairs takes no other.
+  if (ties.at(-1) === 'listed' && transfersVotes(question.method) && !transfersVotes(next.method) && !next.isNominated)
+    return { ...changes, ties: 'listed', rules: { ...next.rules, ties: undefined } };
+  const rules = { ...next.rules, ties: [...firstSteps(next), ...ties.slice(-1)] };
+  return { ...changes, ...favouringFirst(question, next), rules };
 }
 
 /** Sets the step that settles a tie at last. */

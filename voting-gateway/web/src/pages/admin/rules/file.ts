@@ -6,6 +6,7 @@ import { contestOf, isWritten, newOption, optionsOf } from '../draft';
 import { kindOf, marksEachSeat } from '../kinds';
 import { supportedRules } from '../methods';
 import type { OptionDraft, QuestionDraft } from '../model';
+import { favouringFirst } from './controls';
 import { countedBy } from './counting';
 import { adopted, documentOf, listLabel } from './document';
 
@@ -99,7 +100,7 @@ export function withFile(before: QuestionDraft, file: RulesFile, decided: Decide
   const { question, strangers } = withDocument(base, document);
   const relabelled = (option: OptionDraft, place: number): OptionDraft => ({ ...base.options[place], ...option });
   const options = document.candidates?.length ? question.options : question.options.map(relabelled);
-  return { question: withKind({ ...question, options }, before), strangers };
+  return { question: withKind({ ...question, options, ...favouringFirst(before, question) }, before), strangers };
 }
 
 /** The settings of a file that a question keeps only if they suit its method and ballot. */

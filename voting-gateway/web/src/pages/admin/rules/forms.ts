@@ -19,7 +19,7 @@ import {
   withCondition,
   withLastStep,
 } from './controls';
-import { documentOf, isMoreYesThanNo } from './document';
+import { documentOf, isMoreYesThanNo, transfersVotes } from './document';
 import { withoutRules } from './file';
 
 type Changes = Partial<QuestionDraft>;
@@ -87,13 +87,18 @@ const stepsOf = (question: QuestionDraft): TieStep[] => documentOf(question, opt
 
 function isPlainTie({ method, rules, isNominated }: QuestionDraft, last: LastStep): last is Exclude<LastStep, 'person'> {
   if (last === 'fail') return supportedRules(method, rules).ties;
-  return last === 'lot' || (last === 'listed' && !isNominated);
+  return last === 'lot' || (last === 'listed' && !isNominated && !transfersVotes(method));
 }
+
+/** Whether a stored order for ties picks whoever is listed first for exclusion too. No step says that, and the editor sets no such order. */
+export const hasExcludingOrder = (question: QuestionDraft): boolean =>
+  question.ties === 'listed' && !question.isNominated && transfersVotes(question.method) && stepsOf(question).length === 0;
 
 /** Returns what settles a tie at last, or undefined if that is a step which only a file can state. */
 export function lastStepOf(question: QuestionDraft): LastStep | undefined {
   const steps = stepsOf(question);
   if (steps.length > 0) return LAST_STEPS.find((step) => step === steps.at(-1));
+  if (hasExcludingOrder(question)) return 'listed';
   const plain = tiesOf(question);
   return isPlainTie(question, plain) ? plain : 'lot';
 }
@@ -118,7 +123,9 @@ export function withTies(question: QuestionDraft, last: LastStep, settings = que
   if (hasFurtherSteps(question)) return { rules: { ...question.rules, ...withLastStep(question, last) } };
   const rules = { ...question.rules, ties: undefined };
   if (isPlainTie(question, last)) return { settings, rules, ties: last };
-  return { settings, rules: { ...rules, ...withLastStep({ ...question, settings, rules }, last) } };
+  // An order for ties must not come back when the steps are removed.
+  const ties = question.ties === 'listed' ? null : question.ties;
+  return { settings, ties, rules: { ...rules, ...withLastStep({ ...question, settings, rules }, last) } };
 }
 
 /** Moves the quorum and a chosen rule for ties into the document, so that a file or saved rules have them. */
@@ -131,6 +138,7 @@ export function allWritten(question: QuestionDraft): QuestionDraft {
   const isPreset = isMotion || (question.isPoll && last === 'fail');
   const written = { ...question, ...withoutPlainQuorum(question), rules };
   if (isPreset || stepsOf(question).length > 0 || last === 'lot' || last !== question.ties) return written;
+  if (hasExcludingOrder(question)) return written;
   const settings = { 'earlier-stages': earlierStagesOf(question) };
   return { ...written, ties: null, rules: { ...rules, ...withLastStep({ ...question, settings }, last) } };
 }

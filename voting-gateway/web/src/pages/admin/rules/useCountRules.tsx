@@ -2,13 +2,23 @@
 import { useContext } from 'react';
 import { useTranslations } from 'use-intl';
 import { formOf, usesScores } from 'voting-sdk/ballot/form';
+import { canShuffle, decidesMotion } from '../draft';
 import { supportedRules } from '../methods';
 import { MajorityFields, useMeaning } from '../steps/MajorityFields';
 import { HasCastingVote, type QuestionFieldsProps } from '../steps/questionFields';
 import { QuorumFields, ThresholdFields } from './ConditionFields';
 import { type ConditionKind, givesSeatsToLists, isQuorum, isThreshold, partsOf, withCondition } from './controls';
 import { documentOf, transfersVotes } from './document';
-import { earlierStagesOf, hasFurtherSteps, lastStepOf, plainQuorumOf, type Quorum, quorumIn, withoutQuorum } from './forms';
+import {
+  earlierStagesOf,
+  hasExcludingOrder,
+  hasFurtherSteps,
+  lastStepOf,
+  plainQuorumOf,
+  type Quorum,
+  quorumIn,
+  withoutQuorum,
+} from './forms';
 import type { ControlProps } from './parts';
 import type { Rule } from './rule';
 import { TieFields } from './TieFields';
@@ -33,7 +43,7 @@ export function useCountRules(fields: QuestionFieldsProps, controls: ControlProp
   const threshold = conditions.find(isThreshold);
   const [comparison, figure] = partsOf(threshold?.needs);
   const bar = t(`bars.${comparison}`, { figure });
-  const isMotion = question.kind === 'formalMotion' || question.kind === 'motion';
+  const isMotion = decidesMotion(question);
   let thresholdWords = t('threshold', { bar, who: givesSeatsToLists(question) ? 'list' : 'candidate', form: formOf(method) });
   if (isMotion) thresholdWords = t('motionThreshold', { bar });
   if (question.kind === 'formalMotion' && question.majority === 'most-votes') thresholdWords += ` ${t('moreFor')}`;
@@ -47,10 +57,12 @@ export function useCountRules(fields: QuestionFieldsProps, controls: ControlProp
   if (conditions.some(isQuorum)) quorums.push(quorumWords(quorumIn(question)));
   if (question.quorum) quorums.push(quorumWords(plainQuorumOf(question)));
 
-  const last = lastStepOf(question) ?? 'file';
+  const last = hasExcludingOrder(question) ? 'excluded' : (lastStepOf(question) ?? 'file');
   const earlierStages = earlierStagesOf(question);
   const failed = isMotion ? 'motion' : 'fail';
   const ties = [last === 'fail' ? t(`ties.${hasCastingVote ? 'casting' : failed}`) : t(`ties.${last}`)];
+  const isShuffled = question.order === 'drawn' && canShuffle(question);
+  if (isShuffled && (last === 'listed' || last === 'excluded')) ties.push(t('ties.thisOrder'));
   if (hasFurtherSteps(question)) {
     if (last !== 'file' && rules.ties?.length !== 1) ties.push(t('ties.further'));
     else if (last !== 'file' && transfersVotes(method)) ties.push(t('ties.noStages'));

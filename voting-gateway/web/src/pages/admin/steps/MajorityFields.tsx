@@ -4,7 +4,7 @@ import { ordered } from 'voting-sdk/api/enums';
 import { MAX_DENOMINATOR } from 'voting-sdk/api/limits';
 import { Field, FieldError } from '../../../ui/Field';
 import { abstainOptions } from '../AbstainWarning';
-import { contestOf } from '../draft';
+import { contestOf, decidesMotion } from '../draft';
 import { contestField } from '../fieldPath';
 import { SelectField } from '../fields';
 import { MAJORITY_CHOICES, needed, requiredOf } from '../majority';
@@ -30,7 +30,7 @@ export function MajorityFields({ question, place, errorOf, onChange }: QuestionF
     <div id={contestField(place, 'required_majority')} className="stack">
       <SelectField
         id={contestField(place, 'majority')}
-        label={t(question.kind === 'formalMotion' || question.kind === 'motion' ? 'motionMajority' : 'majority')}
+        label={t(decidesMotion(question) ? 'motionMajority' : 'majority')}
         hint={isOther ? undefined : meaning}
         error={errorOf('majorityScores', 'majoritySeats')}
         value={question.majority}

@@ -8,7 +8,7 @@ import { withTexts } from '../../../i18n/sections';
 import { Field } from '../../../ui/Field';
 import { AbstainWarning } from '../AbstainWarning';
 import type { Issue } from '../checklist';
-import { asMethod, contestOf } from '../draft';
+import { asMethod, contestOf, decidesMotion } from '../draft';
 import { contestField, focusField } from '../fieldPath';
 import { SelectField } from '../fields';
 import { useErrorOf } from '../IssueList';
@@ -22,6 +22,7 @@ import { hasPeople, labelNames, reservedSeats } from '../rules/document';
 import { useAsKind } from '../useAsKind';
 import { useMethodHint } from '../useMethodHint';
 import type { WantedField } from '../useOpenQuestion';
+import { ElectionWarning } from './ElectionWarning';
 import { MoreFields, TextFields } from './MoreFields';
 import { NominatedField } from './NominatedField';
 import { OptionsEditor } from './OptionsEditor';
@@ -129,6 +130,7 @@ export function QuestionCard({
           )}
         </OptionsEditor>
       )}
+      <ElectionWarning question={question} />
       <AbstainWarning question={question} />
       <NominatedField {...fields} />
       <RuleList {...fields} wanted={wanted} onUpdate={onUpdate} onAudience={onAudience} />
@@ -159,6 +161,7 @@ function KindFields(fields: QuestionFieldsProps) {
   };
   let hint = kind ? t(`kinds.${kind}.hint`) : hintOf(method);
   if ((kind === 'post' || kind === 'seats') && method !== 'plurality') hint = t(`choosingHint.${kind}`);
+  if (kind === 'motion' && !decidesMotion(question)) hint = hintOf(method);
   const methods = [...METHODS, ...FURTHER_METHODS].map((value) => ({ value, label: titleOf(value) }));
   const choose = (chosen: Kind | Method | Further): void => {
     const known = KINDS.find((one) => one === chosen);
