@@ -18,3 +18,11 @@ it.each([
   await screen.findByText(reason);
   expect(screen.queryByText(/^Voting ended/) !== null).toBe(phase === 'closed');
 });
+
+it.each([true, false])('says that an earlier vote still counts if a change comes too late: %s', async (hasVoted) => {
+  const election = { phase: 'closed', closed_at: '2020-01-01T12:00:00Z', revote: 'last-counts', hasVoted } as Election;
+  const casting = { state: { at: 'refused', problem: new Problem({ code: 'wrong_phase', status: 409 }) } } as Casting;
+  await show(<CastProgress election={election} castings={{} as Castings} casting={casting} />);
+  const { textContent } = await screen.findByText(/^Your ballot arrived too late/);
+  expect(textContent.endsWith('Your earlier vote still counts.')).toBe(hasVoted);
+});

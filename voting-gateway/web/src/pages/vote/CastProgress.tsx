@@ -75,7 +75,9 @@ function Refusal({ election, failure, onDismiss }: { election: Election; failure
   const ended = end && Date.parse(end) < Date.now() ? t('lateAt', { time: formatTime(end, region, localZone()) }) : t('late');
   const { recordedAt } = problem;
   const reason = problem.code === 'already_voted' && recordedAt ? t.rich('alreadyVotedAt', { time: () => <TimeText iso={recordedAt} /> }) : problemText(problem);
-  return <FailureNotice failure={failure} title={isLate ? ended : undefined} reason={isLate ? t('lateBody') : reason} onDismiss={onDismiss} />;
+  const isChange = election.hasVoted && election.revote === 'last-counts' && !election.standing?.paper;
+  const late = isChange ? `${t('lateBody')} ${t('earlierCounts')}` : t('lateBody');
+  return <FailureNotice failure={failure} title={isLate ? ended : undefined} reason={isLate ? late : reason} onDismiss={onDismiss} />;
 }
 
 /** Shows any outcome other than "recorded". It takes the focus, so that screen readers read it. */
