@@ -487,6 +487,32 @@ async fn a_corrected_name_wins_no_second_office() {
     synod.gateway.stop().await;
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn run_offs_that_are_open_together_give_nobody_a_second_office() {
+    for is_counted_first in [false, true] {
+        let synod = Synod::start().await;
+        let mut clerk = needing_majority("Clerk");
+        clerk["options"] = options(&["Dee", "Eve", "Fay"]);
+        clerk["rules"] = json!({"one_office": true});
+        let election = undecided(&synod, open_ballots(&json!([needing_majority("Chair"), clerk]))).await;
+        let for_chair = opened(&synod, &run_off(&synod, &election, 0).await).await;
+        let for_clerk = opened(&synod, &run_off(&synod, &election, 1).await).await;
+        correct(&synod, &for_clerk.id().to_string(), json!({"place": "option", "question": 0, "option": 0, "corrected": "Ada"}))
+            .await;
+        synod.vote(&for_chair, [vec![marks(&[0])]]).await;
+        synod.vote(&for_clerk, [vec![marks(&[0])]]).await;
+        let path = format!("/elections/{}", for_clerk.id());
+        if is_counted_first {
+            post(&synod, &format!("{path}/close"), json!({"publish": false})).await;
+        }
+        synod.close(&for_chair).await;
+        let (_, refusal) = synod.gateway.post(&format!("{path}/close"), Some(&synod.admin), json!({})).await;
+        let advice = if is_counted_first { "cancel this run-off" } else { "withdraw them" };
+        assert!(refusal["detail"].as_str().unwrap_or_default().contains(advice), "{refusal}");
+        synod.gateway.stop().await;
+    }
+}
+
 /// Edits a run-off's draft, so that Cid is called Cyd.
 async fn rename_cid(synod: &Synod, draft: &Value) {
     let mut chair = needing_majority("Chair");
@@ -935,6 +961,32 @@ async fn a_by_election_waits_for_another_office_that_its_candidate_may_win() {
     let again = synod.office.election(run_off(&synod, &for_chair, 0).await["id"].as_str().unwrap().parse().unwrap());
     let refusal = again.open().await.unwrap_err().to_string();
     assert!(refusal.contains("Ada also stands in the vote for `Clerk`"), "its run-off waits too: {refusal}");
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn by_elections_for_posts_from_separate_votes_of_a_meeting_wait_for_each_other() {
+    let synod = Synod::start().await;
+    let question = |title: &str| json!({"title": title, "method": "plurality", "options": options(&["Ada", "Bob", "Cyd"])});
+    let mut clerk = question("Clerk");
+    clerk["options"] = options(&["Dee", "Eve"]);
+    clerk["rules"] = json!({"one_office": true});
+    let session =
+        Session::open(&synod, json!({"title": "Synod", "secrecy": "open"}), &[question("Chair"), clerk], &[1, 2, 3]).await;
+    session.hold(&synod, &session.votes[0], &[1, 1, 1]).await;
+    session.hold(&synod, &session.votes[1], &[1, 1, 1]).await;
+    post(&synod, &format!("{}/close", session.path), json!({})).await;
+    let path = session.path.replace("meetings", "elections");
+    let posts = posts_of(&synod, &path).await;
+    let (for_chair, _) = fill(&synod, &path, &posts[0], &["Bob"]).await;
+    let (for_clerk, _) = fill(&synod, &path, &posts[1], &["Eve"]).await;
+
+    let for_chair = open_with(&synod, &for_chair, question("Chair")).await;
+    let for_clerk = with_question(&synod, &for_clerk, question("Clerk")).await;
+    let refusal = for_clerk.open().await.unwrap_err().to_string();
+    assert!(refusal.contains("Ada also stands in the vote for `Chair`"), "{refusal}");
+    for_chair.cancel("The clerk comes first").await.unwrap();
+    for_clerk.open().await.unwrap();
     synod.gateway.stop().await;
 }
 

@@ -33,6 +33,7 @@ refusal-item-dealt-with = `{ $title }` has been dealt with: add a topic to discu
 refusal-too-many-documents = a topic has at most { $most } documents; combine some of them
 refusal-time-passed = { $time } has passed; give a time in the future
 refusal-no-early-ballots = the meeting has dealt with this item, so it takes no early ballots: call it
+refusal-sides-fixed = this motion lists the answer against it first, so its votes would count for the wrong side: cancel this vote if it is open, and ask the motion as a new one
 refusal-needs-weights = the rules of `{ $title }` need its votes counted by weight: change them, or set up another vote
 refusal-not-alone = only a candidate who stands alone for one seat can be put as For or Against
 refusal-not-alone-or-rules = only a candidate who stands alone for one seat can be put as For or Against, and only under rules that set no limits, allow several offices and do not already let voters say no
@@ -123,7 +124,7 @@ refusal-too-few-in-election = only one or two people have cast the ballots on `{
 ## Paper ballots
 
 refusal-paper-alone-outdated = too few have voted online for a decryption, and { $name } runs a version that cannot count the paper alone: ask the operator to upgrade it
-refusal-paper-no-question = `{ $label }` may answer none of the questions, so nobody was marked: set their envelope aside unopened
+refusal-paper-no-question = `{ $label }` is not entitled to vote on any of the questions, so nobody was marked: set their envelope aside unopened
 refusal-paper-no-option = option { $option } does not exist
 refusal-paper-too-many-options = no question has { $number } options
 refusal-paper-too-many-rankings = there are { $given } different rankings, and about { $room } of this length fit
@@ -221,6 +222,7 @@ refusal-run-off-lost-limit = `{ $title }` limits its seats by `{ $label }` over 
 refusal-run-off-newcomer = nobody called { $name } stood for `{ $title }`, so the rule of one office could not recognise them: keep the names of the last round, and correct a typo once the run-off is announced
 refusal-run-off-withdraw-holder = { $name } has been elected to `{ $office }`, and cannot stand here: withdraw them
 refusal-run-off-has-holder = { $name } has been elected to `{ $office }`, and cannot stand here: delete this draft, and set the run-off up again
+refusal-run-off-second-office = { $name } has been elected to `{ $office }`, and may hold only one office, so this result cannot be published: cancel this run-off, and hold it again without them
 refusal-run-off-awaited = { $name } also stands in the vote for `{ $office }`, and may hold only one office: wait until its result is published, or cancel it
 refusal-run-off-nobody-eligible = the rules let none of the remaining candidates have a seat
 refusal-run-off-of-lists = seats that go to lists are shared out in one count, so they have no run-off

@@ -85,13 +85,15 @@ impl DerivedApi {
             |id: ElectionId| self.0.elections.vacancy_charter(&post, &request.resigned, id, self.0.config.trustees.as_ref());
         let id = match Key::of(headers)? {
             Some(key) => {
-                let choose = || -> Result<ElectionId, Problem> { Ok(derive(post.next_id()?)?.charter.definition.id) };
+                let choose = || -> Result<ElectionId, Problem> {
+                    let (derived, _) = derive(post.next_id()?)?;
+                    Ok(derived.charter.definition.id)
+                };
                 self.0.access.first_id_for_key(&caller, &key, &(earlier.id(), request.clone()), choose).await?
             }
             None => post.next_id()?,
         };
-        let mut derived = derive(id)?;
-        let sources = self.0.elections.voter_sources(&post, &derived.charter);
+        let (mut derived, sources) = derive(id)?;
         // The draft would show the caller who votes in a round that another team has taken over.
         self.check_also_runs(headers, sources.roll.id()).await?;
         self.check_also_runs(headers, sources.groups.id()).await?;

@@ -10,6 +10,8 @@ use crate::exit::{CliError, Result};
 use crate::naming::managed;
 use crate::output::pluralize;
 
+const AFTER_MOTION: &str = "A post that was filled by a vote for or against is not listed, and needs an ordinary new election.";
+
 /// Set up a new election for a vacant seat, or after a resignation (organisers).
 ///
 /// It follows a published result, or a meeting that is over. The draft has that one post, its open seats and the same voters, and no
@@ -86,11 +88,13 @@ fn choose<'a>(posts: &'a [PostHolders], args: &Args, election: &Election) -> Res
         [] if posts.is_empty() => Err(CliError::usage(
             "there is no post to fill: the result is not published yet, the meeting is not over, a run-off or a tie is pending, \
              or no question elects people",
-            "publish the result or close the meeting first; if a run-off is set up, finish it or delete its draft",
+            format!(
+                "publish the result or close the meeting first; if a run-off is set up, finish it or delete its draft. {AFTER_MOTION}"
+            ),
         )),
         [] => Err(CliError::usage(
             "no post has that title, or those winners, unless it was never voted on, or is waiting for a run-off, a casting vote or a held-back result",
-            format!("see the decided posts and their winners: {list}"),
+            format!("{AFTER_MOTION} See the decided posts and their winners: {list}"),
         )),
         _ => Err(CliError::usage("several posts match", format!("give --question the post's number in this list: {list}"))),
     }
@@ -98,9 +102,10 @@ fn choose<'a>(posts: &'a [PostHolders], args: &Args, election: &Election) -> Res
 
 fn describe(posts: &[PostHolders], election: &Election) -> String {
     if posts.is_empty() {
-        return "There is no post to fill. A vacancy can only follow a published result, or a meeting that is over. \
-                If a run-off is set up, finish it or delete its draft first."
-            .to_owned();
+        return format!(
+            "There is no post to fill. A vacancy can only follow a published result, or a meeting that is over. \
+             If a run-off is set up, finish it or delete its draft first. {AFTER_MOTION}"
+        );
     }
     let mut lines = Vec::new();
     for (number, post) in (1_u32..).zip(posts) {

@@ -144,6 +144,9 @@ impl Elections {
         let may_reveal = publish == Publish::OnceWarned && before.tally().is_some();
         if !matches!(before.phase(), Phase::Closed | Phase::Tallied) {
             self.check_partner_can_count(before).await?;
+            if before.phase() == Phase::Open {
+                self.run_offs().check_no_second_office(before)?;
+            }
             self.ledgers.advance(before, Phase::Closed).await?;
         }
         let closed = self.ledgers.current(id)?;
@@ -232,6 +235,9 @@ impl Elections {
 
     /// Makes a counted election's result public.
     pub async fn publish_result(&self, election: &ElectionState) -> Result<(), Problem> {
+        if election.phase() == Phase::Tallied {
+            self.run_offs().check_no_second_office(election)?;
+        }
         self.ledgers.advance(election, Phase::Published).await
     }
 

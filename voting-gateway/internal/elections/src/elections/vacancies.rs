@@ -31,6 +31,8 @@ pub struct Post {
     /// The oldest first.
     by_elections: Vec<(ByElection, Filling)>,
     next_id: Option<ElectionId>,
+    /// Whether some post of its election or meeting allows only one office.
+    has_one_office: bool,
 }
 
 /// The elections or the meeting from which a post's next election takes its voters.
@@ -134,7 +136,7 @@ impl Post {
     }
 
     /// Returns the seats for the election with this `id`. If that exists, the request is a repeated one.
-    fn vacancy(&self, resigned: &[String], id: ElectionId, has_one_office: bool) -> Result<Vacancy<'_>, Problem> {
+    fn vacancy(&self, resigned: &[String], id: ElectionId) -> Result<Vacancy<'_>, Problem> {
         let own = self.by_elections.iter().position(|(one, _)| one.id == id);
         let earlier = &self.by_elections[..own.unwrap_or(self.by_elections.len())];
         let seating = self.seating(earlier);
@@ -157,7 +159,8 @@ impl Post {
         if seats == 0 {
             return Err(invalid("refusal-vacancy-none", &[title]));
         }
-        Ok(Vacancy { post: &self.first.called, seats, sitting, follows_by_election: !earlier.is_empty(), has_one_office })
+        let follows_by_election = !earlier.is_empty();
+        Ok(Vacancy { post: &self.first.called, seats, sitting, follows_by_election, has_one_office: self.has_one_office })
     }
 }
 
@@ -180,8 +183,11 @@ impl Elections {
     /// Returns the posts of a first round, given what stands on each of its questions. `is_empty` says that nobody stood in it.
     pub async fn posts_in(&self, vote: &Arc<ElectionState>, outcomes: &[Settled], is_empty: bool) -> Result<Vec<Post>, Problem> {
         let history = self.history(vote).await?;
+        let all = CalledPost::all_in(vote, &history);
+        // A post that left the ballot took its rules with it.
+        let has_one_office = self.run_offs().has_one_office(vote) || all.iter().any(CalledPost::has_one_office);
         let mut posts = Vec::new();
-        for (number, called) in (0_u16..).zip(CalledPost::all_in(vote, &history)) {
+        for (number, called) in (0_u16..).zip(all) {
             let at = usize::from(number);
             if called.is_for_lists() {
                 continue;
@@ -201,7 +207,8 @@ impl Elections {
                 let filling = self.filling(&one.current).await?;
                 by_elections.push((one, filling));
             }
-            posts.push(Post { vote: Arc::clone(vote), number, key: Post::key_of(vote.id(), number), first, by_elections, next_id });
+            let key = Post::key_of(vote.id(), number);
+            posts.push(Post { vote: Arc::clone(vote), number, key, first, by_elections, next_id, has_one_office });
         }
         Ok(posts)
     }
@@ -246,15 +253,15 @@ impl Elections {
         names
     }
 
-    /// Returns the charter of the election for a post's vacant seats. `standing` are the office's trustees.
+    /// Returns the charter of the election for a post's vacant seats, and where its voters come from. `standing` are the office's trustees.
     pub fn vacancy_charter(
         &self,
         post: &Post,
         resigned: &[String],
         id: ElectionId,
         standing: Option<&Trustees>,
-    ) -> Result<Derived, Problem> {
-        let vacancy = post.vacancy(resigned, id, self.has_one_office(&post.vote))?;
+    ) -> Result<(Derived, VoterSources), Problem> {
+        let vacancy = post.vacancy(resigned, id)?;
         let derived = derive(&post.vote, Start::Vacancy(&vacancy), |Charter { mut definition, terms }| {
             definition.id = id;
             definition.registrar = self.ledgers.registrar();
@@ -262,15 +269,15 @@ impl Elections {
             Ok(Charter { definition, terms: terms.with_nominations(None) })
         })?;
         check_draft(&derived.charter)?;
-        let with_groups = self.voter_sources(post, &derived.charter).groups;
-        if !derived.charter.terms.audiences().is_empty() && self.ledgers.erased_at(with_groups.id()).is_some() {
+        let sources = self.voter_sources(post, &derived.charter);
+        if !derived.charter.terms.audiences().is_empty() && self.ledgers.erased_at(sources.groups.id()).is_some() {
             return Err(Problem::worded(Code::Erased, "refusal-vacancy-group-erased", &[]));
         }
-        Ok(derived)
+        Ok((derived, sources))
     }
 
     /// Returns the rounds that last said who votes on a post. `charter` is that of its next election.
-    pub fn voter_sources(&self, post: &Post, charter: &Charter) -> VoterSources {
+    fn voter_sources(&self, post: &Post, charter: &Charter) -> VoterSources {
         let run_offs = self.run_offs();
         let first = self.ledgers.meeting_of(&post.vote);
         let mut sources = VoterSources { roll: Arc::clone(&first), groups: first };
@@ -284,14 +291,6 @@ impl Elections {
             sources.roll = round;
         }
         sources
-    }
-
-    /// The rule stands on the later of two questions, but a by-election can break it for either.
-    fn has_one_office(&self, vote: &ElectionState) -> bool {
-        let has_rule = |one: &ElectionState| (0..one.definition().contests.len()).any(|at| one.terms().bylaws(at).one_office);
-        let Some(meeting) = vote.meeting_id() else { return has_rule(vote) };
-        let state = self.ledgers.chains().of(meeting).replica.state();
-        state.elections().any(|other| other.meeting_id() == Some(meeting) && has_rule(other))
     }
 
     /// Sets up that election as a draft, as far as an earlier attempt has not. Its differences gain those in the roll.

@@ -75,6 +75,10 @@ impl CalledPost {
         self.sheet.bylaws.apportions(&self.sheet.contest)
     }
 
+    pub(crate) const fn has_one_office(&self) -> bool {
+        self.sheet.bylaws.one_office
+    }
+
     /// Returns the winners of a post that left a vote's ballot. `place` is its index among those.
     pub(crate) fn unopposed(&self, vote: &ElectionState, place: usize) -> Vec<Holder> {
         let candidates = Candidate::all_on(&self.sheet.counted(), &self.sheet.bylaws);

@@ -16,7 +16,7 @@ use voting_gateway_ledger::keyring::ids::marked;
 use super::rounds::RunOffs;
 use crate::elections::disclosure::Memo;
 use crate::elections::outcome::unvoted::posts_without_vote;
-use crate::elections::outcome::{Barred, Candidate};
+use crate::elections::outcome::{Barred, Candidate, Offices};
 
 /// The post that each election fills. An id leads only forwards, so finding that takes a pass over the chain. It never changes.
 static POSTS: LazyLock<Memo<Option<(ElectionId, u16)>>> = LazyLock::new(Memo::default);
@@ -56,7 +56,7 @@ impl RunOffs<'_> {
 
     fn search_posts(&self, state: &LedgerState, by_election: ElectionId) -> Option<(ElectionId, u16)> {
         for first in state.elections().filter(|first| first.phase() == Phase::Published || first.meeting_id().is_some()) {
-            for post in (0..=u16::MAX).take(first.definition().contests.len() + posts_without_vote(first).len()) {
+            for post in posts_of(first) {
                 let attempts = (0..=u16::MAX).map(|attempt| self.by_election_id(first.id(), post, attempt));
                 if attempts.take_while(|id| state.election(*id).is_some()).any(|id| id == by_election) {
                     return Some((first.id(), post));
@@ -90,7 +90,8 @@ impl RunOffs<'_> {
             return Err(Problem::worded(Code::WrongPhase, "refusal-by-election-one-question", &[]));
         }
         // Those who hold another office may stand, because nothing records whether they have resigned from it.
-        let offices = self.offices_against(first.id(), post);
+        let mut offices = self.offices_against(first.id(), post);
+        self.add_other_vacancies(&mut offices, &first, post);
         if let Some(Barred { candidate, office }) = offices.awaited(&Candidate::all_in(election, 0)) {
             let values = [("name", candidate.name.as_str()), ("office", office.as_str())];
             return Err(Problem::worded(Code::WrongPhase, "refusal-run-off-awaited", &values));
@@ -112,6 +113,45 @@ impl RunOffs<'_> {
             }
         }
         Ok(())
+    }
+
+    /// Adds the announced by-elections for all other posts of an election or meeting that allows only one office somewhere.
+    /// Which pairs of posts the rule joined cannot always be told afterwards, and waiting for a result does no harm.
+    fn add_other_vacancies(&self, offices: &mut Offices, first: &Arc<ElectionState>, post: u16) {
+        if !self.has_one_office(first) {
+            return;
+        }
+        for vote in self.held_with(first) {
+            for other in posts_of(&vote) {
+                if vote.id() != first.id() || other != post {
+                    self.add_by_elections(offices, vote.id(), other);
+                }
+            }
+        }
+    }
+
+    pub(super) fn add_by_elections(&self, offices: &mut Offices, first: ElectionId, post: u16) {
+        let (by_elections, _) = self.by_elections(first, post);
+        for later in by_elections {
+            if later.current.was_announced()
+                && let Some(office) = self.settled(&later.current, 0)
+            {
+                offices.add(office);
+            }
+        }
+    }
+
+    /// The rule stands on the later of two questions, but a by-election can break it for either.
+    pub(in crate::elections) fn has_one_office(&self, first: &Arc<ElectionState>) -> bool {
+        self.held_with(first).iter().any(|vote| vote.terms().all_bylaws().iter().any(|bylaws| bylaws.one_office))
+    }
+
+    /// Returns all votes of a vote's meeting, or else the election alone.
+    fn held_with(&self, first: &Arc<ElectionState>) -> Vec<Arc<ElectionState>> {
+        let Some(id) = first.meeting_id() else { return vec![Arc::clone(first)] };
+        let state = self.ledgers.chains().of(id).replica.state();
+        let Some(meeting) = state.election(id) else { return Vec::new() };
+        state.votes_of(meeting).cloned().collect()
     }
 
     /// Returns all of a post's rounds after the first, drafts too, except those within a meeting.
@@ -167,6 +207,11 @@ impl RunOffs<'_> {
             Digest::of_parts("voting/vacancy/v1", &[self.secret, &first.0, &attempt.to_be_bytes(), &post.to_be_bytes()]);
         marked(self.secret, PartitionId::of_election(first), std::array::from_fn(|at| hash[at]))
     }
+}
+
+/// Returns the numbers of a first round's questions, and of the posts that left its ballot.
+fn posts_of(first: &ElectionState) -> impl Iterator<Item = u16> {
+    (0..=u16::MAX).take(first.definition().contests.len() + posts_without_vote(first).len())
 }
 
 fn elects_people_to_one_post(election: &ElectionState) -> bool {

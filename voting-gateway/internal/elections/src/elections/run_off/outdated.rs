@@ -53,6 +53,23 @@ impl RunOffs<'_> {
             None => Ok(()),
         }
     }
+
+    /// Refuses to close a run-off, or to publish it, if it would give somebody a second office. Announcing it has checked that too,
+    /// unless an earlier release did so, or a name has been corrected since.
+    pub(crate) fn check_no_second_office(&self, run_off: &ElectionState) -> Result<(), Problem> {
+        let Some((earlier, contest)) = self.earlier_round(run_off) else { return Ok(()) };
+        let mut candidates = Candidate::all_in(run_off, 0);
+        let mut id = "refusal-run-off-withdraw-holder";
+        if let Some(counted) = run_off.report().and_then(|report| report.contests.first()) {
+            let has_won = |option: u16| counted.options.get(usize::from(option)).is_some_and(|line| line.seats > 0);
+            candidates.retain(|candidate| candidate.option.is_some_and(has_won));
+            id = "refusal-run-off-second-office";
+        }
+        match self.offices_against(earlier.id(), contest).barred(&candidates).first() {
+            Some(Barred { candidate, office }) => Err(refused(id, &[("name", &candidate.name), ("office", office)])),
+            None => Ok(()),
+        }
+    }
 }
 
 fn refused(id: &str, values: &[(&str, &str)]) -> Problem {

@@ -135,12 +135,7 @@ impl<'a> RunOffs<'a> {
                     spellings.add_aliases(&mut office.hopefuls);
                     offices.add(office);
                 }
-                let (by_elections, _) = self.by_elections(first.id(), other);
-                for later in by_elections.iter().filter(|later| later.current.was_announced()) {
-                    if let Some(office) = self.settled(&later.current, 0) {
-                        offices.add(office);
-                    }
-                }
+                self.add_by_elections(&mut offices, first.id(), other);
             }
         }
         offices
