@@ -11,6 +11,7 @@ use voting_core::count::RequiredMajority;
 use voting_core::election::ProxyRules;
 
 use crate::minutes::{assert_has, pdf_text};
+use crate::support::mailing::until;
 use crate::support::{Gateway, PATIENCE, live};
 
 /// A meeting in session.
@@ -190,6 +191,27 @@ async fn a_holders_ballots_are_one_person_and_one_weight() {
     hall.members[3].check_in().await.unwrap();
     let four = hall.meeting.ask(motion()).await.unwrap();
     assert_eq!(hall.hold(&four, &["For", "Against", "Against", "Against"]).await, "published");
+    hall.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_ranking_that_only_a_holder_can_have_cast_so_often_is_held() {
+    let hall = Hall::open(&[1; 6], 4).await;
+    for member in [4, 5] {
+        hall.meeting.roll().record_proxy(&label(member), Some(&label(0))).await.unwrap();
+    }
+    let one = ["Ada", "Bob", "Cyd"];
+    let other = ["Ada", "Cyd", "Bob"];
+    for (rankings, phase) in [([one, one, other, other], "tallied"), ([one, other, other, other], "published")] {
+        let vote = hall.meeting.ask(Question::ranking("Chair", one)).await.unwrap();
+        assert!(hall.warning(&vote).await.weights);
+        for (member, ranking) in hall.members.iter().zip(rankings) {
+            member.in_vote(vote.id()).cast_for_all([Choice::ranked(ranking)]).await.unwrap();
+        }
+        vote.close().await.unwrap();
+        until("the count", async || vote.show_full().await.unwrap().phase.eq(phase).then_some(())).await;
+        assert_eq!(hall.discloses(&vote).await["weights"] == json!([0]), phase == "tallied");
+    }
     hall.gateway.stop().await;
 }
 

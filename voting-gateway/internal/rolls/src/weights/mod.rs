@@ -11,11 +11,13 @@
 //! | `parts` | whose sums are known, where conditions ask for further ones |
 //! | `sums` | what counts as a revealed choice |
 //! | `search` | finds ballots that give the sums |
+//! | `rankings` | finds a holder's ballots among decrypted rankings |
 //! | `forecast` | tries likely results on a roll, before anybody has voted |
 
 mod forecast;
 mod form;
 mod parts;
+mod rankings;
 mod search;
 mod sums;
 #[cfg(test)]

@@ -48,13 +48,24 @@ impl Blocs {
         if self.people == self.ballots {
             return single;
         }
-        let both = single.into_iter().zip(self.people.as_blocs_in_result(forms, tallies)).zip(forms);
-        both.map(|((single, together), form)| if form.has_sums() { single.max(together) } else { single }).collect()
+        let in_sums = self.people.as_blocs_in_result(forms, tallies);
+        let mut all = Vec::new();
+        for (at, form) in forms.iter().enumerate() {
+            let together = if form.has_sums() { in_sums[at] } else { self.people.as_blocs_in_rankings(&tallies[at]) };
+            all.push(single[at].max(together));
+        }
+        all
     }
 
     /// Examines the results that a contest is likely to have if all of them vote.
     pub(super) fn forecast(&self, form: &Form) -> Exposure {
-        let weights = if form.has_sums() { &self.people } else { &self.ballots };
-        weights.in_hall(&form.cells)
+        if form.has_sums() {
+            return self.people.in_hall(&form.cells);
+        }
+        // Rankings reveal at least as much as their first preferences do.
+        let mut first_preferences = form.cells.clone();
+        first_preferences.min = 1;
+        first_preferences.max = 1;
+        self.people.in_hall(&first_preferences)
     }
 }

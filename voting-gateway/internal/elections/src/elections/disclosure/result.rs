@@ -112,30 +112,35 @@ struct Answers<'a> {
 impl<'a> Answers<'a> {
     /// Splits a contest's tally into its online part and its paper part, as far as it has them.
     fn of(election: &ElectionState, contest: usize, form: &'a Form, all: &ContestTally) -> Vec<Self> {
-        let sums = |Headcount { voters, weight }, blank, options| ContestTally {
+        let sums = |Headcount { voters, weight }, blank, options, ranked: &ContestTally| ContestTally {
             ballots: voters,
             weight,
             blank,
             options,
+            rankings: ranked.rankings.clone(),
             ..ContestTally::default()
         };
         let paper = election.paper().and_then(|paper| paper.contests().get(contest));
         let Some((paper, (_, figures))) = paper.and_then(|paper| Some((paper.turnout(), paper.agreed()?))) else {
-            let tally = sums(Headcount { voters: all.ballots, weight: all.weight }, all.blank, all.options.clone());
+            let tally = sums(Headcount { voters: all.ballots, weight: all.weight }, all.blank, all.options.clone(), all);
             return vec![Self { contest, form, tally, is_on_paper: false }];
         };
         let mut ranked = ContestTally::new(&form.cells);
+        let mut ranked_online = all.clone();
         for (ranking, weight) in &figures.rankings {
-            let _ = ranked.add(&form.cells, &Selection::Ranking(ranking.clone()), *weight); // the ledger has added the same
+            let selection = Selection::Ranking(ranking.clone());
+            // The ledger has added the same.
+            let _ = ranked.add(&form.cells, &selection, *weight);
+            let _ = ranked_online.remove(&form.cells, &selection, *weight);
         }
         let on_paper = if figures.votes.is_empty() { &ranked.options } else { &figures.votes };
         let online = election.turnout_of(contest);
-        let paper_part = Self { contest, form, tally: sums(paper, figures.blank, on_paper.clone()), is_on_paper: true };
+        let paper_part = Self { contest, form, tally: sums(paper, figures.blank, on_paper.clone(), &ranked), is_on_paper: true };
         // Fewer online ballots than the minimum are never decrypted, so they are no part of the figures.
         if election.definition().secrecy.trustees().is_some_and(|trustees| online.voters < trustees.min_ballots) {
             return vec![paper_part];
         }
-        let mut tally = sums(online, all.blank.saturating_sub(figures.blank), all.options.clone());
+        let mut tally = sums(online, all.blank.saturating_sub(figures.blank), all.options.clone(), &ranked_online);
         tally.options.iter_mut().zip(on_paper).for_each(|(votes, on_paper)| *votes = votes.saturating_sub(*on_paper));
         vec![Self { contest, form, tally, is_on_paper: false }, paper_part]
     }
@@ -159,7 +164,8 @@ fn findings<'a>(election: &ElectionState, answers: impl Iterator<Item = Answers<
                 findings.entry(answers.contest).or_insert(Finding { few: None, is_alike: false, exposure: Exposure::Hidden });
             finding.few = finding.few.into_iter().chain(few).min();
             finding.is_alike |= is_alike && threshold == Threshold::TellsMuch;
-            if !is_alike {
+            // Rankings with the same first preference can still differ further down.
+            if !is_alike || !answers.form.has_sums() {
                 finding.exposure = finding.exposure.max(exposure);
             }
         }
