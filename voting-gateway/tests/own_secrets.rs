@@ -15,6 +15,8 @@ use voting_gateway::GatewayState;
 use voting_gateway::backup::schedule::{Plan, Schedule};
 use voting_gateway::backup::{Options, restore};
 
+use crate::support::hand_clock::HandClock;
+use crate::support::mailing::eventually;
 use crate::support::{Gateway, PATIENCE, key_of, marks, new_election, roomy};
 
 const DAY: Duration = Duration::from_hours(24);
@@ -175,6 +177,24 @@ async fn a_restore_leaves_out_what_the_list_beside_the_backup_names() {
     std::fs::write(&list, "election\n").unwrap();
     let error = restore(store.as_ref(), file, made.genesis, Options::default()).await.unwrap_err().to_string();
     assert!(error.contains(".erased: line 1: expected `election ID`"), "{error}");
+    gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_key_that_comes_back_long_after_its_erasure_is_destroyed_again() {
+    let clock = Arc::new(HandClock::new());
+    let gateway = Gateway::with(roomy(), |backend| backend.clock = Arc::clone(&clock) as _).await;
+    let folder = tempfile::tempdir().unwrap();
+    let admin = gateway.login("admin").await;
+    let id = gateway.open(&admin, secret_ballot).await;
+    let made = schedule(folder.path()).run_if_due(&gateway.state).await.unwrap().unwrap();
+    erase(&gateway, &admin, &id).await;
+    clock.advance(DAY);
+
+    // No list of erasures is beside this backup.
+    let store = &gateway.state.backend().store;
+    restore(store.as_ref(), &backups(folder.path())[0], made.genesis, Options::default()).await.unwrap();
+    eventually("the key to go", async || keys_under(&gateway, "trustee", "key:").await.is_empty()).await;
     gateway.stop().await;
 }
 

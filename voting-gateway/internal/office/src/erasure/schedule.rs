@@ -70,12 +70,15 @@ impl Erasures {
 
         let finished: Vec<_> = all.elections().filter(|one| has_own_data(one)).collect();
         let may_lack_holds = self.may_lack_holds().await?;
+        // A restore can tell that a key was destroyed only from the list beside its backup, which may be missing.
+        let was_restored = has_erased && self.store.get(&RecordKind::LastRestore.key(&[])?).await?.is_some();
         let mut outcome = Ok(());
         for election in finished {
             let id = election.id();
             let cause = match stages.get(&id) {
                 Some(Stage::Erased(_)) if with_rolls.contains(&id) => "restored",
                 Some(Stage::Erased(_)) if self.is_partly_undone(election, now).await? => "restored",
+                Some(Stage::Erased(_)) if was_restored && self.has_secrets(election).await? => "restored",
                 Some(Stage::Erased(_)) => continue,
                 Some(Stage::Erasing(_)) => "resumed",
                 _ if self.ledgers.erased_at(id).is_some() => "restored",
@@ -113,18 +116,17 @@ impl Erasures {
                 }
             }
         }
-        let mut secrets = vec![RecordKind::ElectionSecret.key(&[&id])?];
-        if let Some((_, key)) = server_in(election.definition())
-            && !shared_keys(&self.ledgers.chains().snapshot(), election).contains(&key)
-        {
-            secrets.push(RecordKind::TrusteeKey.key(&[&key])?);
+        self.has_secrets(election).await
+    }
+
+    /// Whether the store has an election's secret, or the server's key for it although no other election needs that.
+    async fn has_secrets(&self, election: &ElectionState) -> Result<bool, StoreError> {
+        if self.store.get(&RecordKind::ElectionSecret.key(&[&election.id()])?).await?.is_some() {
+            return Ok(true);
         }
-        for secret in &secrets {
-            if store.get(secret).await?.is_some() {
-                return Ok(true);
-            }
-        }
-        Ok(false)
+        let Some((_, key)) = server_in(election.definition()) else { return Ok(false) };
+        let has_key = self.store.get(&RecordKind::TrusteeKey.key(&[&key])?).await?.is_some();
+        Ok(has_key && !shared_keys(&self.ledgers.chains().snapshot(), election).contains(&key))
     }
 
     async fn log(&self, election: ElectionId, cause: &str) {
