@@ -302,8 +302,8 @@ impl MailApi {
         let known = self.0.mail.mailing(election.id(), *number).await?;
         check_phase(known.ok_or(Code::UnknownMailing)?.kind, &election, self.0.ledgers.is_concluded(&election))?;
         self.change(election.id(), *number, |mailing| {
-            (mailing.state, mailing.cursor, mailing.trouble) = (MailingState::Going, None, None);
-            (mailing.pass, mailing.retries_refused) = (mailing.pass + 1, body.refused);
+            mailing.go_again();
+            mailing.retries_refused = body.refused;
         })
         .await
     }

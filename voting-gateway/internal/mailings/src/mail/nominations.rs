@@ -96,11 +96,7 @@ impl Mail {
         let words = self.call_words(news);
         if let Some(last) = self.last_call(election).await?.filter(|last| last.words == words && last.created_at >= news.called_at)
         {
-            let again = |mailing: &mut Mailing| {
-                (mailing.state, mailing.cursor, mailing.trouble) = (MailingState::Going, None, None);
-                mailing.pass += 1;
-            };
-            self.change_mailing(election, last.number, again).await?;
+            self.change_mailing(election, last.number, Mailing::go_again).await?;
             return Ok(());
         }
         self.stop_calls(election).await?;

@@ -103,6 +103,19 @@ impl Mailing {
             trouble: None,
         }
     }
+
+    /// Starts another pass over the roll, for those who have missed the mail.
+    pub fn go_again(&mut self) {
+        // The last sender may be gone since, and the next would wait long for it.
+        let is_idle = self.turn.as_ref().is_some_and(|turn| turn.under_way.is_none());
+        if is_idle && self.state != MailingState::Going {
+            self.turn = None;
+        }
+        self.state = MailingState::Going;
+        self.cursor = None;
+        self.trouble = None;
+        self.pass += 1;
+    }
 }
 
 /// A new time or place of a meeting.
@@ -471,4 +484,21 @@ const MAX_REASON_CHARS: usize = 300;
 
 pub(super) fn truncate_reason(reason: &str) -> String {
     reason.chars().take(MAX_REASON_CHARS).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn another_pass_waits_only_for_a_sender_that_may_be_at_work() {
+        let now = Timestamp::from_millis(0).expect("a time in range");
+        for (state, is_claimed) in [(MailingState::Done, false), (MailingState::Stopped, false), (MailingState::Going, true)] {
+            let mut mailing = Mailing::new(Kind::Invitation, Language::ENGLISH, String::new(), None, now);
+            mailing.state = state;
+            mailing.turn = Some(Claim { sender: "before the restart".to_owned(), under_way: None });
+            mailing.go_again();
+            assert_eq!((mailing.state, mailing.turn.is_some()), (MailingState::Going, is_claimed));
+        }
+    }
 }
