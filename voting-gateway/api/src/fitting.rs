@@ -70,7 +70,9 @@ pub fn fitted(contest: &mut NewContest, file: &RulesFile, venue: Venue) -> Resul
     // Labels are public for good.
     drop_unneeded(&mut bylaws, &names);
     let method = CountMethodId::from(contest.method);
-    if bylaws.apportions_under(method) || !method.takes_thresholds() || venue != Venue::Election {
+    // The contest's own quorum would follow its ballots, and count heads.
+    let weighs_only_quorum = contest.by_head == Some(true) && contest.quorum_of == Some(QuorumBase::Weight);
+    if bylaws.apportions_under(method) || !method.takes_thresholds() || venue != Venue::Election || weighs_only_quorum {
         move_quorum(contest, &mut bylaws);
     }
     // More seats than options become a bylaw later.
@@ -91,7 +93,7 @@ fn move_quorum(contest: &mut NewContest, bylaws: &mut Bylaws) {
     let Some(quorum_percent) = contest.quorum_percent.take_if(|percent| matches!(*percent, 1..=100)) else { return };
     let of = contest.quorum_of.take().unwrap_or(QuorumBase::Voters);
     let thresholds = Thresholds { quorum_percent, ..Thresholds::default() }.with_quorum_of(of.into());
-    for condition in thresholds.conditions(contest.by_head == Some(true)) {
+    for condition in thresholds.conditions(false) {
         if !bylaws.conditions.contains(&condition) {
             bylaws.conditions.push(condition);
         }
@@ -129,6 +131,20 @@ mod tests {
         let rows = |rules: &str| fit(rules, false).map(|bylaws| bylaws.candidates.len());
         assert_eq!(rows("candidates = [{ name = 'Ada', phone = '555' }]"), Ok(0));
         assert_eq!(rows("candidates = [{ name = 'Wilhelmine', list = 'Red' }]"), Ok(1));
+    }
+
+    #[test]
+    fn a_quorum_of_weight_stays_one_in_a_vote_by_head() {
+        for venue in [Venue::Election, Venue::Meeting { has_casting_vote: false }] {
+            let usual = voting_core::election::Contest::new("Chair", CountMethodId::Plurality, ["Ada", "Bob"]);
+            let mut contest = NewContest::new(String::new(), usual.method, &usual.options);
+            contest.by_head = Some(true);
+            contest.quorum_percent = Some(70);
+            contest.quorum_of = Some(QuorumBase::Weight);
+            let bylaws = fitted(&mut contest, &RulesFile::default(), venue).unwrap();
+            assert_eq!(contest.quorum_percent, None);
+            assert_eq!(bylaws.conditions.iter().map(|quorum| quorum.counts_heads(true)).collect::<Vec<_>>(), [false]);
+        }
     }
 
     #[test]

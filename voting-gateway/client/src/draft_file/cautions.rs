@@ -22,12 +22,12 @@ pub(super) fn of(question: &NewContest, files: &LocalFiles) -> Vec<String> {
             cautions.push(format!("`{other}` and `{}` look alike, but are separate options", option.name));
         }
     }
-    cautions.extend(unused_labels(question, files).unwrap_or_default());
+    cautions.extend(unused_in_rules(question, files).unwrap_or_default());
     cautions.iter().map(|caution| format!("{}: {caution}", question.title)).collect()
 }
 
 /// A file that cannot be read is reported when the request is made. A pipe is left for that too, because it can be read only once.
-fn unused_labels(question: &NewContest, files: &LocalFiles) -> Option<Vec<String>> {
+fn unused_in_rules(question: &NewContest, files: &LocalFiles) -> Option<Vec<String>> {
     let mut rules = match &files.rules {
         Some(path) if path.is_file() => RulesFile::read(&read_bytes(path, MAX_RULES_BYTES).ok()?).ok()?,
         Some(_) => return None,
@@ -38,6 +38,11 @@ fn unused_labels(question: &NewContest, files: &LocalFiles) -> Option<Vec<String
         _ => (Vec::new(), Vec::new()),
     };
     let mut notes: Vec<String> = unread.iter().map(|note| format!("in the table of labels, {note}")).collect();
+    if let (Some(own), Some(stated)) = (question.seats, rules.seats)
+        && own != stated
+    {
+        notes.push(format!("the question has `seats = {own}`, so `seats = {stated}` in its rules is ignored"));
+    }
     notes.extend(rules.note_on_unused_labels(&table));
     notes.extend(rules.notes_on_replaced_labels(&table));
     rules.add_labels(table);

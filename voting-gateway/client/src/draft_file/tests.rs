@@ -34,7 +34,7 @@ fn everything() -> Value {
     let (hash, empty) = ("ab".repeat(32), json!({"name": "", "description": ""}));
     let contest = json!({
         "title": "Chair", "method": "score", "seats": 2, "min": 2, "max": 3, "allow_blank": false, "max_score": 7,
-        "majority": "simple", "quorum_percent": 30, "quorum_of": "weight", "ties": "lot", "order": "drawn",
+        "majority": "simple", "quorum_percent": 30, "ties": "lot", "order": "drawn",
         "unranked": "no-opinion", "earlier_stages": "ignore", "tie_order": ["Ada", "Bob"], "withdrawn": [0],
         "options": [{"name": "Ada", "description": "Rowing"}, {"name": "Bob", "description": ""}],
         "motion": true, "text": "One \"line\"\n\nAnother", "attachments": [{"name": "a.pdf", "sha256": hash, "bytes": 7}],
@@ -49,7 +49,7 @@ fn everything() -> Value {
         ],
     });
     let motion = json!({
-        "title": "Fee", "method": "plurality", "motion": true, "options": [],
+        "title": "Fee", "method": "plurality", "motion": true, "options": [], "quorum_percent": 40, "quorum_of": "weight",
         "required_majority": {"numerator": 3, "denominator": 4, "comparison": "more-than", "base": "entitled"},
     });
     let texts = json!({"title": "Présidence", "text": "Texte", "options": [empty, {"name": "Robert", "description": "Aviron"}]});
@@ -68,9 +68,12 @@ fn everything() -> Value {
 fn the_example_has_every_field_of_the_requests() {
     let all = everything();
     let (contest, translation) = (&all["contests"][0], &all["languages"]["translations"][0]);
+    // The motion has the fields that the first question cannot have as well.
+    let mut either = all["contests"][1].clone();
+    either.as_object_mut().unwrap().extend(contest.as_object().unwrap().clone());
     let models = [
         (keys_of::<NewElection>(), &all, "candidates"),
-        (keys_of::<NewContest>(), contest, "required_majority"),
+        (keys_of::<NewContest>(), &either, ""),
         (keys_of::<OptionModel>(), &contest["options"][0], ""),
         (keys_of::<PresentationModel>(), &contest["presentations"][0], ""),
         (keys_of::<NewAudience>(), &contest["audience"], ""),
@@ -386,6 +389,15 @@ fn names_that_look_alike_and_unused_labels_get_a_warning() {
         file.warnings(),
         ["A: `Dan` and `dan` look alike, but are separate options", "A: no rule uses the label `phone`, so it is left out"]
     );
+}
+
+#[test]
+fn seats_in_the_rules_are_not_overridden_in_silence() {
+    let with_seats = |seats: u16| {
+        parse(&format!("title = 'A'\n[[contests]]\noptions = ['Ada', 'Bob', 'Cyd']\nseats = {seats}\nrules.seats = 2"))
+    };
+    assert_eq!(with_seats(1).warnings(), ["A: the question has `seats = 1`, so `seats = 2` in its rules is ignored"]);
+    assert!(with_seats(2).warnings().is_empty());
 }
 
 #[test]
