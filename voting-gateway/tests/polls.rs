@@ -79,6 +79,9 @@ async fn a_refusal_leaves_no_election() {
     }
     let (_, problem) = gateway.post("/polls", Some(&admin), poll(&["Pizza", "Sushi"], "Ben\nLee, Ann\nCy\nDi")).await;
     assert!(text(&problem["detail"]).starts_with("line 2 has a comma"), "{problem}");
+    let mixed = "Ann\nBen\nCem Oz, Jr.\ndee@example.org\neve@example.org\nfay@example.org";
+    let (_, problem) = gateway.post("/polls", Some(&admin), poll(&["Pizza", "Sushi"], mixed)).await;
+    assert!(text(&problem["detail"]).starts_with("line 3 has a comma"), "{problem}");
     // The key of an attempt whose draft was deleted leads to the same refusal, and not to that draft.
     for _ in 0..2 {
         let request = gateway.http.post(gateway.url("/polls")).bearer_auth(&admin).header("idempotency-key", "heavy");

@@ -3,14 +3,14 @@
 use reqwest::Method;
 use serde_json::{Value, json};
 use voting_api::{ChangeRisk, MemberGroup, PlainVerdict, RiskKind, RollSource};
-use voting_client::Choice;
-use voting_client::office::{Election, MemberImport};
+use voting_client::office::{Election, Member, MemberImport};
+use voting_client::{Choice, Draft, Question};
 use voting_gateway::Role;
 
 use crate::organisers::someone;
 use crate::own_rules::{HOUSES, Synod, by_houses, open_ballots, options};
 use crate::own_rules_mixed::{Session, post};
-use crate::support::assert_refused;
+use crate::support::{Gateway, assert_refused};
 
 const REASON: &str = "A mistake in the list";
 
@@ -35,6 +35,18 @@ async fn vote_for(synod: &Synod, election: &Election, last: u64) {
     for member in 1..=last {
         synod.voter(election, member).await.cast([Choice::one("For")]).await.unwrap();
     }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_late_voter_who_may_be_on_the_roll_already_is_named() {
+    let (gateway, admin) = Gateway::with_admin().await;
+    let election = gateway.office(&admin).create(Draft::new("Shed").question(Question::motion("Build it"))).await.unwrap();
+    election.enrol((1..=3).map(|number| Member::numbered(number).named(format!("Ben Ray {number}")))).await.unwrap();
+    election.open().await.unwrap();
+    let list = "Email,Name\nben@example.org,ben ray 2\nkim@example.org,Kim Lund\n";
+    let risks = election.request_late_voters_full(list, REASON).await.unwrap().risks;
+    assert_eq!((kinds(&risks), risks[0].title.as_str()), (vec![RiskKind::Namesake], "ben ray 2"));
+    gateway.stop().await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -56,6 +56,9 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
     for note in &notes {
         context.out.warn(note);
     }
+    if args.voters.is_some() && !preview.notes.is_empty() {
+        context.out.note("to change who votes, edit the file first: once the vote is open, nobody can be taken off its roll");
+    }
     let who = pluralize(preview.voters, "voter", "voters");
     let mails = if args.invite { format!(", and email {} of them", preview.by_mail) } else { String::new() };
     args.consent.confirm(&context.out, &format!("Open the vote for {who}{mails}?"), "nothing was started")?;

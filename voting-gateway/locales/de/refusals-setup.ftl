@@ -19,6 +19,7 @@ reason-question-unsealable = Frage { $number } lässt sich so nicht verschlüsse
 
 refusal-answer-twice = Die Antwort „{ $answer }“ kommt zweimal vor, ihre Stimmen würden sich aufteilen. Entfernen Sie eine.
 refusal-answer-abstains = Entfernen Sie die Antwort für Enthaltungen. Sie würde wie jede andere zählen und könnte gewinnen oder eine Mehrheit verhindern. Ein leerer Stimmzettel ist immer möglich.
+refusal-stray-separator = Zeile { $line } enthält ein Komma, ein Semikolon, einen Tabulator oder ein Anführungszeichen und könnte deshalb eine oder mehrere Personen meinen. Schreiben Sie in jede Zeile eine Person ohne diese Zeichen, etwa „Ann Lee“.
 refusal-names-or-table = Zeile { $line } enthält ein Komma, ein Semikolon, einen Tabulator oder ein Anführungszeichen. Die Liste wird deshalb als Tabelle gelesen, doch keine Spalte enthält E-Mail-Adressen oder Mitgliedsnummern. Schreiben Sie in jede Zeile einen Namen ohne diese Zeichen, etwa „Anna Berg“, oder nennen Sie eine Spalte „E-Mail“ oder „Mitgliedsnummer“.
 refusal-tie-order-stranger = „{ $name }“ steht in der Reihenfolge für Stimmengleichheit, aber nicht auf dem Stimmzettel.
 refusal-tie-order-incomplete = Die Reihenfolge für Stimmengleichheit muss alle genau einmal nennen, auch „{ $name }“.

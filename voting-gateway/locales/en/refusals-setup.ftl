@@ -17,6 +17,7 @@ refusal-trustees-awaited = these trustees have not made their keys yet: { $names
 
 refusal-answer-twice = the answer `{ $answer }` is there twice, which would split its votes: remove one
 refusal-answer-abstains = remove the answer for abstaining: it would count like any other, and could win or defeat a majority. Voters can always leave their ballot blank
+refusal-stray-separator = line { $line } has a comma, semicolon, tab or quotation mark, so it may be one person or several. Write one person on each line without these characters, such as `Ann Lee`
 refusal-names-or-table = line { $line } has a comma, semicolon, tab or quotation mark, so the list is read as a table, but no column has email addresses or member numbers. Write one name on each line without these characters, such as `Ann Lee`, or call a column `Email` or `Member number`
 refusal-tie-order-stranger = the order for ties names `{ $name }`, who is not on the ballot
 refusal-tie-order-incomplete = the order for ties must name everybody once, including `{ $name }`

@@ -19,7 +19,7 @@ use voting_gateway_accounts::auth::scopes::{REQUIRED_SCOPE, TokenScope};
 use voting_gateway_base::audit::note_about;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_elections::elections::preconditions::check_voters;
-use voting_gateway_lists::columns::{ParsedList, PlainList, first_table_line, read_lines};
+use voting_gateway_lists::columns::{ParsedList, PlainList, first_table_line, read_lines, stray_table_line};
 use voting_gateway_lists::issue;
 use voting_gateway_mail::template::{Kind, Language};
 use voting_gateway_mailings::mail::queue::Mailing;
@@ -228,6 +228,9 @@ impl PollsApi {
         };
         let bytes =
             STANDARD.decode(file).map_err(|error| Problem::new(Code::InvalidRequest, format!("`list` is not Base64: {error}")))?;
+        if let Some(line) = stray_table_line(&bytes) {
+            return Err(Problem::worded(Code::InvalidVoters, "refusal-stray-separator", &[("line", &line.to_string())]));
+        }
         let (plain, table_line, bytes) = blocking(move || (read_lines(&bytes), first_table_line(&bytes), bytes)).await?;
         let (people, notes, table) = match plain {
             Some(PlainList { people, heading, table }) => {

@@ -55,6 +55,8 @@ pub enum RiskKind {
     ReservedSeats,
     /// Ballots for a withdrawn candidate may keep the others from a majority that is not one of the valid votes.
     HarderMajority,
+    /// A late voter has the name of somebody on the roll, and may get a second vote. `title` has that name.
+    Namesake,
 }
 
 impl ChangeRisk {

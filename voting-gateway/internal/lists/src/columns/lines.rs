@@ -56,6 +56,16 @@ pub fn first_table_line(bytes: &[u8]) -> Option<u64> {
     (1..).zip(text.split(['\n', '\r'])).find(|(_, line)| line.contains(TABLE_MARKS)).map(|(number, _)| number)
 }
 
+/// Returns the one line that makes a table of what is otherwise one person on each line, as `Cem Oz, Jr.` does.
+pub fn stray_table_line(bytes: &[u8]) -> Option<u64> {
+    let line = first_table_line(bytes)?;
+    let text = std::str::from_utf8(bytes).ok()?;
+    let marked: Vec<&str> = text.split(['\n', '\r']).filter(|line| line.contains(TABLE_MARKS)).take(2).collect();
+    // Beside an address, the table's reader knows what a comma means.
+    let is_stray = line > 1 && marked.len() == 1 && !marked[0].contains('@');
+    is_stray.then_some(line)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

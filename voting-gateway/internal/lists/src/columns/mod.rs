@@ -36,7 +36,7 @@ mod words;
 pub use address::{display as display_address, normalized as normalized_address};
 pub use headings::Field;
 pub use language::parse as parse_language;
-pub use lines::{PlainList, first_table_line, read_lines};
+pub use lines::{PlainList, first_table_line, read_lines, stray_table_line};
 pub use options::ParseOptions;
 pub use parsed::ParsedList;
 pub use read::read;

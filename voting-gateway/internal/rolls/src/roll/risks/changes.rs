@@ -6,6 +6,7 @@ use voting_core::election::{Charter, Entitlement, Phase};
 use voting_core::entry::StruckVoter;
 use voting_core::state::ElectionState;
 use voting_gateway_base::problem::Problem;
+use voting_gateway_lists::columns::folded;
 
 use super::electorate::Electorate;
 use super::examination::examine;
@@ -29,7 +30,18 @@ impl Rolls {
         } else {
             vec![standing(election)]
         };
-        compared(charters, before, after).await
+        let mut risks = compared(charters, before, after).await?;
+        // Somebody who got no link may be on the roll already, under a number or another address.
+        let names = self.namesakes.of(self.store.as_ref(), election).await?;
+        for Voter { name, .. } in voters {
+            if names.count(&folded(name)) > 0 {
+                let message = format!(
+                    "somebody called `{name}` is on the roll already; if that is the same person, they would get two votes"
+                );
+                risks.push(ChangeRisk::new(RiskKind::Namesake, name.clone(), message));
+            }
+        }
+        Ok(risks)
     }
 
     /// Returns the risks of striking voters.
