@@ -140,7 +140,8 @@ pub(crate) fn rules(contest: &Contest, terms: &Terms, at: usize) -> Vec<String> 
     }
     let Settings { unranked, tie_order, .. } = contest.settings();
     if !tie_order.is_empty() {
-        lines.push("If there is a tie, whoever is listed first wins: the order was drawn in advance.".to_owned());
+        let effect = if contest.method.transfers_votes() { "is picked, whether to be elected or to drop out" } else { "wins" };
+        lines.push(format!("If there is a tie, whoever is listed first {effect}: the order was drawn in advance."));
     }
     if unranked == Some(Unranked::NoOpinion) {
         lines.push("Your ballot says nothing about anyone you leave unranked.".to_owned());

@@ -50,7 +50,8 @@ fn elected(result: &Value) -> Vec<(&str, u64)> {
 #[test]
 fn every_method_counts_from_the_ballot_to_a_verified_bundle() {
     let network = Network::start();
-    let (admin, voters) = (network.person("admin"), voters(&network));
+    let admin = network.person("admin");
+    let voters = voters(&network);
     let offline = Person::at(&nobody());
     for method in CountMethodId::ALL {
         let lists = method.is_list_method();
@@ -102,7 +103,8 @@ fn every_method_counts_from_the_ballot_to_a_verified_bundle() {
 #[test]
 fn the_command_that_an_export_prints_elects_the_certified_winners() {
     let network = Network::start();
-    let (admin, voters) = (network.person("admin"), voters(&network));
+    let admin = network.person("admin");
+    let voters = voters(&network);
     let offline = Person::at(&nobody());
     let recount = |id: &str, said: [&[&str]; 3], winners: &[&str]| {
         for (voter, said) in voters.iter().zip(said) {
@@ -157,11 +159,12 @@ fn an_election_goes_by_its_settings_and_its_ballots_are_counted_by_them_elsewher
             BallotForm::Ranking => [&["--rank", "Ada"], &["--rank", "Bob"]],
         };
         let (winner, ties, rules, _) = held(order, method, said);
-        assert!(rules.contains("whoever is listed first wins"), "{rules}");
         let by: Vec<&str> = ties.as_array().unwrap().iter().map(|tie| tie["by"].as_str().unwrap()).collect();
         // In a tie for exclusion, the first candidate in the order is excluded.
         let excluded = [CountMethodId::InstantRunoff, CountMethodId::ScottishStv, CountMethodId::WigmStv, CountMethodId::MeekStv];
         assert_eq!(winner, if excluded.contains(&method) { "Ada" } else { "Bob" }, "{method}: {ties}");
+        assert_eq!(rules.contains("whoever is listed first wins"), winner == "Bob", "{rules}");
+        assert_eq!(rules.contains("to be elected or to drop out"), winner == "Ada", "{rules}");
         assert!(!by.is_empty() && by.iter().all(|by| *by == "order"), "{method}: {ties}");
     }
 

@@ -190,7 +190,9 @@ impl Question<'_> {
     }
 
     fn name(&self, option: &OptionAccount) -> String {
-        match (self.is_motion(), option.option) {
+        // "For" would be the opposite of what those voters chose.
+        let has_sides = self.is_motion() && self.account.misleading_sides.is_none();
+        match (has_sides, option.option) {
             (true, 0) => self.language.text("result-for"),
             (true, _) => self.language.text("result-against"),
             (false, _) => one_line(&self.counted().name(option)),
@@ -209,7 +211,7 @@ mod tests {
     use voting_core::Digest;
     use voting_core::ballot::Selection;
     use voting_core::count::bylaws::Bylaws;
-    use voting_core::count::{BallotForm, Roll};
+    use voting_core::count::{BallotForm, Roll, Thresholds};
     use voting_core::election::{Charter, ElectionDefinition, Phase};
     use voting_core::entry::Act;
     use voting_core::ranking::Ranking;
@@ -260,6 +262,14 @@ mod tests {
         assert_eq!(rows, ["Ada 35", "Bob 28", "Cyd excluded"]);
         assert_eq!((figures.outcome.as_str(), figures.columns[1].as_str()), ("Elected: Ada", "Votes in the final round"));
         assert_eq!(figures.rule, "Rule: Instant runoff");
+    }
+
+    #[test]
+    fn a_motion_that_lists_no_first_keeps_the_names_of_its_options() {
+        let texts = Contest { thresholds: Thresholds::default().as_motion(), ..Contest::motion("Roof", ["No", "Yes"]) };
+        let account = account_of(&texts, &[(4, Selection::Marks(vec![0])), (1, Selection::Marks(vec![1]))]);
+        let names: Vec<_> = question(&account, &texts).figures(15).rows.into_iter().map(|row| row.name).collect();
+        assert_eq!(names, ["No", "Yes", "Abstentions"]);
     }
 
     #[test]

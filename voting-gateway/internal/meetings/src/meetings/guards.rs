@@ -74,7 +74,10 @@ pub(super) fn check_may_open(state: &LedgerState, charter: &Charter, is_ahead: b
     check_labelled(charter)?;
     check_spellings(charter)?;
     check_offices_are_traceable(charter)?;
-    check_sides(charter)?;
+    if let Err(problem) = check_sides(charter) {
+        let is_draft = state.election(charter.definition.id).is_some_and(|vote| vote.phase() == Phase::Draft);
+        return Err(if is_draft { problem } else { Problem::worded(Code::OutOfOrder, "refusal-sides-fixed", &[]) });
+    }
     if !is_ahead {
         check_one_office(state, charter)?;
     }
