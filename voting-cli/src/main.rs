@@ -25,6 +25,7 @@ mod decisions;
 mod disclosure;
 mod documents;
 mod draft_files;
+mod earlier_labels;
 mod election;
 mod erasure;
 mod exit;

@@ -21,17 +21,21 @@ pub(crate) fn describe_state(state: &str, is_too_late: bool) -> String {
     if is_too_late && state == ASKED { "lapsed".to_owned() } else { state.to_owned() }
 }
 
-/// Warns of the requests that closing an election leaves unanswered. A warning is not worth an error.
-pub(crate) async fn warn_of_unanswered(election: &Election, out: &Output) {
+/// Warns of the requests that closing an election leaves unanswered. Returns whether there are any. A warning is not worth an
+/// error.
+pub(crate) async fn warn_of_unanswered(election: &Election, out: &Output) -> bool {
     let id = election.id();
-    if election.late_voters().await.is_ok_and(|all| all.requests.iter().any(|request| request.state == ASKED)) {
+    let adds = election.late_voters().await.is_ok_and(|all| all.requests.iter().any(|request| request.state == ASKED));
+    if adds {
         out.warn(format!("a request to add voters is unanswered, and lapses when voting closes: voting voters late {id}"));
     }
-    if election.withdrawals().await.is_ok_and(|all| all.requests.iter().any(|request| request.state == ASKED)) {
+    let withdraws = election.withdrawals().await.is_ok_and(|all| all.requests.iter().any(|request| request.state == ASKED));
+    if withdraws {
         out.warn(format!(
             "a request to withdraw a candidate is unanswered, so they are still in the count: voting elections withdraw {id}"
         ));
     }
+    adds || withdraws
 }
 
 /// Warns of what agreeing to a request would do to the result, or to the secrecy of ballots.

@@ -7,3 +7,4 @@ mod proceedings;
 mod recount;
 mod shared_verbs;
 mod staff;
+mod warnings;

@@ -25,3 +25,19 @@ fn a_recount_tells_all_members_from_those_present() {
         assert_eq!(admin.line(&format!("{count} --output json")).exits(0).json()["carried"], is_carried, "{count}");
     }
 }
+
+#[test]
+fn a_cancelled_vote_gets_no_recount() {
+    let network = Network::start();
+    let admin = network.person("admin");
+    let id = spring(&admin, "--by-name");
+    admin.line("meetings open Spring").exits(0);
+    admin.line("meetings check-in Spring 1 2 3 4").exits(0);
+    let [member]: [Member; 1] = Member::all(&admin, &id);
+    admin.line("meetings ask Spring --title Shed --motion").exits(0);
+    member.line("vote LINK --choice For").exits(0);
+    admin.line("meetings close Spring --yes").says("members are still voting on `Shed`");
+    admin.line("meetings cancel-vote Spring --reason Typo --yes").exits(0);
+    let file = admin.path("shed.csv").display().to_string();
+    admin.line(&format!("export Spring --vote Shed --format csv -o {file}")).exits(2).says("was cancelled");
+}

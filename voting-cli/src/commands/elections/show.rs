@@ -2,7 +2,6 @@
 
 use voting_client::office::Election;
 use voting_core::election::{BallotForm, CountMethodId, Order, Phase};
-use voting_core::text::join_with_and;
 use voting_gateway::api::{
     AudienceSize, ContestAudience, ParsedElection, RollExtensionModel, Scale, VotingStatus, WithdrawalModel,
 };
@@ -112,22 +111,6 @@ pub(super) fn warn_of_rules(election: &ParsedElection, out: &Output) {
         for caution in bylaws.cautions(contest) {
             out.warn(format!("{}: {caution}", contest.title));
         }
-    }
-}
-
-/// Warns of labels that the ballot no longer has, and that announcing a draft would publish all the same.
-pub(super) async fn warn_of_earlier_labels(handle: &Election, election: &ParsedElection, out: &Output) {
-    if !matches!(election.phase, Phase::Draft | Phase::Ready) {
-        return;
-    }
-    let Some(check) = out.checked("the draft's earlier versions for labels", handle.check_announcement().await) else { return };
-    for earlier in check.earlier_labels {
-        out.warn(format!(
-            "an earlier version of this draft has the label `{}` for {}. Once it is announced, anyone who exports the election can \
-             read that. To avoid it, create the draft afresh and announce that one instead",
-            earlier.label,
-            join_with_and(&earlier.names)
-        ));
     }
 }
 

@@ -24,7 +24,7 @@ use crate::naming::managed;
 use crate::partner;
 use crate::requests::warn_of_unanswered;
 
-const SECOND_COUNT: &str = "the server was restored from a backup. If this election had been counted before that, cancel it instead: \
+const SECOND_COUNT: &str = "the server was restored from a backup. If this election was already counted before that, cancel it instead: \
 comparing two results can reveal how people voted";
 const COUNT_AGAIN: Prompt = Prompt { warning: "A decryption cannot be undone.", ask: "Count it", ends_now: false };
 
@@ -189,7 +189,7 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
         crate::link_advice::warn_of_addresses(&handle, &context.out).await;
         super::create::warn_of_past_start(&draft.election, &context.out);
         super::show::warn_of_rules(&draft.election, &context.out);
-        super::show::warn_of_earlier_labels(&handle, &draft.election, &context.out).await;
+        crate::earlier_labels::warn(&handle, draft.election.phase, &context.out).await;
         client.warn_of_counting_rules(id, &context.out).await;
         super::show::note_single_votes(&draft.election, &context.out);
         super::show::note_public_rankings(&draft.election, &context.out);

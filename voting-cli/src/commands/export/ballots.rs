@@ -10,6 +10,7 @@ use voting_client::api::counted_ballots;
 use voting_client::audit::{Extent, Replay};
 use voting_core::ElectionId;
 use voting_core::ballot::Selection;
+use voting_core::election::Phase;
 use voting_core::formats::ballots::{BallotFile, BallotFileError};
 use voting_core::state::ElectionState;
 use voting_core::verify::Options;
@@ -43,6 +44,10 @@ pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: 
         let next = format!("choose one with --vote; `voting meetings show {id}` lists them");
         return Err(CliError::usage("each vote of a meeting has its own ballots", next));
     }
+    if election.phase() == Phase::Cancelled {
+        let what = format!("`{}` was cancelled, so its ballots decide nothing", election.definition().title);
+        return Err(CliError::usage(what, "choose another --vote, or export the bundle, which has every ballot"));
+    }
     let contests = &election.rules().contests;
     let at = find_question(contests, args.question.as_deref())?;
     if election.has_unopened_ballots(at) {
@@ -73,6 +78,12 @@ pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: 
     warn_of_bare_lists(counted_ballots::bare_lists(&election, at, &chosen), context);
     if let Some(names) = counted_ballots::corrected_names(&election, at) {
         context.out.warn(names);
+    }
+    if let Some(meeting) = election.meeting_id() {
+        context.out.note(format!(
+            "a recount gives the figures of this one vote; for what stands after any further round or casting vote, see: \
+             voting meetings show {meeting}"
+        ));
     }
     if scale.one() > 1 {
         context.out.note(format!("ballot files have whole numbers, so one vote is {} in this file and in its count", scale.one()));

@@ -364,7 +364,9 @@ pub(super) async fn open(args: &OpenArgs, context: &Context) -> Result<()> {
 pub(super) async fn close(args: &CloseArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
     let (meeting, handle) = args.which.confirmed(&client, args.consent, &context.out).await?;
-    if crate::partner::warn_of_few_ballots(&handle.election(), &context.out).await {
+    let has_requests = crate::requests::warn_of_unanswered(&handle.election(), &context.out).await;
+    let has_few_ballots = crate::partner::warn_of_few_ballots(&handle.election(), &context.out).await;
+    if has_requests || has_few_ballots {
         args.consent.confirm(&context.out, "Close it anyway?", "the vote stays open")?;
     }
     let mut vote = handle.close_full().await?;

@@ -29,14 +29,21 @@ pub(super) fn with_needed_labels(charter: Charter) -> Charter {
 }
 
 impl Elections {
-    /// Returns the labels that would become public only because the bundle has every saved version of a draft.
+    /// Returns the labels that would become public only because the bundle has every saved version of a draft, and of a meeting's
+    /// votes, even of those that were removed.
     pub async fn earlier_labels(&self, draft: &ElectionState) -> Result<Vec<EarlierLabel>, Problem> {
         let mut earlier = Vec::new();
-        for version in self.saved_versions(draft).await? {
-            earlier.extend_from_slice(version.terms.all_bylaws());
+        let mut announced = Vec::new();
+        let votes = self.ledgers.votes_of(draft);
+        for election in votes.iter().map(Arc::as_ref).chain([draft]) {
+            for version in self.saved_versions(election).await? {
+                earlier.extend_from_slice(version.terms.all_bylaws());
+            }
+            if election.phase() != Phase::Cancelled {
+                announced.extend_from_slice(with_needed_labels(election.charter()).terms.all_bylaws());
+            }
         }
-        let announced = with_needed_labels(draft.charter());
-        Ok(lost_labels(&earlier, announced.terms.all_bylaws()))
+        Ok(lost_labels(&earlier, &announced))
     }
 
     /// Saves a draft again if an earlier release has stored it with labels that no rule needs, and then returns its new state.

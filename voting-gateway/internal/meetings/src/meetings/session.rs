@@ -18,6 +18,7 @@ use voting_gateway_elections::agenda::{adjournments, successor_id, venue};
 
 use super::amendments::AMENDED;
 use super::decisions::DECIDED;
+use super::order::check_nobody_is_voting;
 use super::service::Meetings;
 use super::view::obstacle;
 
@@ -85,9 +86,7 @@ impl Meetings {
             Phase::Open | Phase::Closed => {}
             phase => return Err(Refusal::Phase { phase, action: "closing the meeting" }.into()),
         }
-        if self.ledgers.votes_of(&meeting).iter().any(|vote| vote.phase() == Phase::Open && vote.is_called()) {
-            return Err(Refusal::from(MeetingRefusal::VoteInProgress).into());
-        }
+        check_nobody_is_voting(&self.ledgers.chains().of(id).replica.state(), &meeting)?;
         self.cancel_hopeless_votes(id).await?;
         if meeting.phase() == Phase::Open {
             self.ledgers.advance(&meeting, Phase::Closed).await?;

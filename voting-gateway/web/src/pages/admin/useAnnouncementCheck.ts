@@ -7,7 +7,7 @@ import { responseBody } from '../../api/http';
 /** A partner or an authority may come back while the page is open. */
 const POLL_MS = 10_000;
 
-export function useAnnouncementCheck(draft: Election | null, onRoll: number) {
+export function useAnnouncementCheck(draft: (Pick<Election, 'id' | 'phase'> & { context?: string }) | null, onRoll: number) {
   const id = draft?.id ?? '';
   return useQuery({
     // Whatever changes the roll refreshes the queries below `voters`.

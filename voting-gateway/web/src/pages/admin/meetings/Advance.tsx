@@ -9,6 +9,8 @@ import { Button, ButtonLink } from '../../../ui/Button';
 import { hasMinutes, type Meeting } from '../../meeting/api';
 import { hasAwaited, hasTrustees } from '../../sealed/sealing';
 import { AddressWarnings } from '../AddressWarnings';
+import { EarlierLabels } from '../steps/EarlierLabels';
+import { useAnnouncementCheck } from '../useAnnouncementCheck';
 import { EarlyStart } from './EarlyStart';
 import { announceMeeting, openMeeting } from './service';
 import { Confirm } from './session/Confirm';
@@ -58,10 +60,16 @@ export function Advance({ meeting, step }: { meeting: Meeting; step: keyof typeo
         >
           {step === 'open' && <EarlyStart meeting={meeting} />}
           {isDraft(phase) && <AddressWarnings id={id} />}
+          {isDraft(phase) && <LabelsOfEarlierVotes meeting={meeting} />}
           {effect && <p>{effect}</p>}
           {step !== 'ceremony' && isDraft(phase) && <p>{t('rollFixed', { count: roll.voters })}</p>}
         </Confirm>
       )}
     </>
   );
+}
+
+function LabelsOfEarlierVotes({ meeting }: { meeting: Meeting }): ReactNode {
+  const labels = useAnnouncementCheck(meeting, meeting.roll.voters).data?.earlier_labels ?? [];
+  return <EarlierLabels labels={labels} copyAt={`/app/admin/meetings/${meeting.id}/copy`} />;
 }

@@ -22,6 +22,7 @@ import { AdminProblem } from '../AdminProblem';
 import { DecisionDialog } from '../decisions';
 import { Fold } from '../fields';
 import { ShortfallNotice, useShortfall } from '../Shortfall';
+import { WithdrawalRequests } from '../Withdrawals';
 import { isFinished } from './agenda';
 import { CancelVote } from './Cancel';
 import { Repeat } from './Repeat';
@@ -85,6 +86,7 @@ function Unfinished({ meeting, vote }: VoteProps) {
     <>
       <VoteWarning meeting={meeting} vote={vote} warning={vote.warning} />
       <Turnout phase={vote.phase} voted={vote.voted} roll={vote.entitled?.voters ?? 0} />
+      {election && !isCounted && <WithdrawalRequests election={election} />}
       {isTied && <Notice>{t('waiting.tie')}</Notice>}
       {!isTied && vote.waiting_for && (!needsKey || hasPeople) && (
         <Notice tone={vote.waiting_for === 'ballots' ? 'warning' : 'info'}>{t(`waiting.${vote.waiting_for}`)}</Notice>

@@ -161,7 +161,7 @@ export function CheckStep({ id, state, waiting, back, onGo, onShow }: CheckStepP
           <p>{t('questionIs', { number, issue: t('quorumOutOfReach', { needed, onRoll }) })}</p>
         </Notice>
       ))}
-      {saved && <EarlierLabels id={saved.id} labels={earlierLabels} />}
+      {saved && <EarlierLabels labels={earlierLabels} copyAt={`/app/admin/new?from=${saved.id}`} />}
       {id !== null && <AddressWarnings id={id} />}
       {saved && <RemedyNotices election={saved} />}
       {id !== null && draft.secrecy !== 'open' && <WeightsWarning id={id} />}

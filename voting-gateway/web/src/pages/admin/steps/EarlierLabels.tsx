@@ -7,7 +7,8 @@ import { formatList } from '../../../ui/format';
 import { useRegion } from '../../../ui/hooks';
 import { Notice } from '../../../ui/Notice';
 
-export function EarlierLabels({ id, labels }: { id: string; labels: Schemas['EarlierLabel'][] }): ReactNode {
+/** `copyAt` is the page that copies the draft. */
+export function EarlierLabels({ labels, copyAt }: { labels: Schemas['EarlierLabel'][]; copyAt: string }): ReactNode {
   const t = useTranslations('admin.check.earlier');
   const region = useRegion();
   if (labels.length === 0) return null;
@@ -20,7 +21,7 @@ export function EarlierLabels({ id, labels }: { id: string; labels: Schemas['Ear
         ))}
       </ul>
       <p>{t('remedy')}</p>
-      <ButtonLink to={`/app/admin/new?from=${id}`}>{t('copy')}</ButtonLink>
+      <ButtonLink to={copyAt}>{t('copy')}</ButtonLink>
     </Notice>
   );
 }

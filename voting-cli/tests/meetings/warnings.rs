@@ -1,0 +1,43 @@
+//! What a chair is told before a step that cannot be undone.
+
+use super::commands::spring;
+use crate::support::network::Network;
+
+#[test]
+fn announcing_warns_of_the_labels_of_a_removed_vote() {
+    let network = Network::start();
+    let admin = network.person("admin");
+    admin.line("meetings create --title Autumn").exits(0);
+    let voters = admin.write("voters.csv", "email\nann@example.org\nben@example.org\ncem@example.org\n");
+    admin.line(&format!("voters add Autumn {voters}")).exits(0);
+    let labels = admin.write("labels.csv", "name,religion\nAda,Quaker\nBob,Sikh\nCyd,Sikh\n");
+    admin
+        .line(&format!("meetings ask Autumn --later --title Board --seats 2 --max 2 --labels {labels} --at-most religion=1"))
+        .exits(0);
+    admin.line("meetings cancel-vote Autumn Board --reason Labels --yes").exits(0);
+    admin.line("meetings announce Autumn --yes").exits(0).says("has the label `religion` for Ada, Bob and Cyd");
+}
+
+#[test]
+fn closing_a_vote_warns_of_an_unanswered_withdrawal() {
+    let network = Network::start();
+    let admin = network.person("admin");
+    spring(&admin, "--by-name");
+    admin.line("meetings open Spring").exits(0);
+    admin.line("meetings check-in Spring 1 2 3 4").exits(0);
+    let vote = admin.json(&[
+        "meetings",
+        "ask",
+        "Spring",
+        "--title",
+        "Chair",
+        "--candidate",
+        "Ada",
+        "--candidate",
+        "Bob",
+        "--candidate",
+        "Cyd",
+    ]);
+    admin.line(&format!("elections withdraw {} --candidate Bob --reason Ineligible", vote["id"].as_str().unwrap())).exits(0);
+    admin.line("meetings close-vote Spring --yes").exits(0).says("a request to withdraw a candidate is unanswered");
+}
