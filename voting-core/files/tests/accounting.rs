@@ -1082,3 +1082,47 @@ fn a_swing_beside_the_votes_is_no_candidate() {
     let chosen = ReadOptions { weight_column: Some("Votes".to_owned()), ..ReadOptions::default() };
     assert_eq!(count_with(counter(""), "Candidate,Votes,Incumbent\nAda,50,\nBob,41,x\nCyd,7,\n", &chosen).0, "Ada");
 }
+
+#[test]
+fn small_or_unanimous_places_may_equal_others_by_chance() {
+    let table = |rows: &str| format!("Station,Answer,Votes\n{}\n", rows.replace('|', "\n"));
+    check("", &table("A,Yes,2|A,No,0|B,Yes,1|B,No,1|C,Yes,3|C,No,1"), "Yes", "across `Station`");
+    check("", &table("A,Yes,12|A,No,0|B,Yes,12|B,No,0"), "Yes", "across `Station`");
+    refused("", &table("A,Yes,12|A,No,0|B,Yes,9|B,No,0|C,Yes,21|C,No,0"), "`C` seems to repeat");
+}
+
+#[test]
+fn headings_of_places_are_told_from_those_of_rounds() {
+    let rows = "Candidate,Votes\nA,Ada,20\nA,Bob,12\nB,Ada,9\nB,Bob,23\n";
+    refused("", &format!("Counting round,{rows}"), "`Counting round` has both");
+    for heading in ["Counting group", "PrecinctName", "PrecinctID", "Gemeindename", "Bundesland", "Kanton"] {
+        check("", &format!("{heading},{rows}"), "Bob", &format!("across `{heading}`"));
+    }
+}
+
+#[test]
+fn an_outcome_is_no_office() {
+    for heading in ["Outcome", "Ergebnis", "Résultat"] {
+        let table = with_column("candidate,votes\nAda,11\nBob,10\nDan,7\nCyd,5", heading, &["Won", "Won", "Lost", "Lost"]);
+        assert_eq!(winners("seats = 2", &table).as_deref(), Some("Ada; Bob"), "{heading}");
+    }
+}
+
+#[test]
+fn real_votes_stay_in_the_turnout() {
+    for label in ["Other votes", "Abstention votes"] {
+        let table = format!("Candidate,Votes\nAda,20\nBob,12\n{label},5\n");
+        assert_eq!(outcome("", &table, &[]), Some(("Ada".to_owned(), 37)), "{label}");
+        assert_eq!(outcome("", &table, &["Ada", "Bob"]), Some(("Ada".to_owned(), 37)), "{label}");
+    }
+    assert_eq!(outcome("", "Candidate,Votes\nAda,20\nCyd,20\nDan,3\n", &["Ada", "Bob"]), Some(("Ada".to_owned(), 43)));
+    assert_eq!(outcome("", "Answer,Votes\nFor,20\nAgainst,12\nVotes withheld,3\n", &["For", "Against"]).unwrap().1, 35);
+    // Each ballot has two votes.
+    check("seats = 2", "Candidate,Votes\nAda,30\nBob,25\nCyd,19\nAbstain,3\nBallots cast,40\n", "Ada; Bob", "is 40, but the rows");
+}
+
+#[test]
+fn a_note_says_where_the_checks_of_a_long_table_end() {
+    let rows: Vec<String> = (0..25_001).map(|station| format!("{station},Ada,3\n{station},Bob,2\n")).collect();
+    check("", &format!("Station,Candidate,Votes\n{}", rows.concat()), "Ada", "only the first 50000 rows");
+}

@@ -128,6 +128,8 @@ fn judges_are_not_elected() {
         let error = read_with(format!("{headings}\nRoses,5,2\nTulips,4,5\n"), &by(Score)).unwrap_err();
         assert_has(&error.what, "the rows seem to be candidates");
     }
+    let named = ReadOptions { candidate_columns: names(&["Ada", "Bob"]), ..by(Approval) };
+    assert!(read_with("Entry,Ada,Bob\nE1,x,\nE2,x,x\n", &named).is_ok());
     assert!(read_with("Ballot,Judge Lark,Judge Moor\n1,x,\n2,x,x\n", &by(Approval)).is_ok());
 }
 

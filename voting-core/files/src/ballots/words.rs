@@ -147,9 +147,9 @@ const BALLOTS: &str =
 const CONJUNCTIONS: &str = "and or und oder et ou y";
 /// Words that mean spoilt only beside a word for a ballot.
 const REJECTED: &str = "rejected informal";
-/// Words that suggest a number of ballots, rather than a name.
-const FIGURES: &str =
-    "ballot ballots papers votes voters stimmen stimmzettel bulletins suffrages votos papeletas voti schede stemmen";
+/// Words that suggest a figure, rather than a name. Papers and voters may never have reached the ballot box, but votes have.
+const PAPERS: &str = "ballot ballots papers voters stimmzettel bulletins papeletas schede";
+const VOTES: &str = "votes stimmen suffrages votos voti stemmen";
 /// Words that suggest spoilt ballots.
 const SPOILT: &str = "rejected informal spoilt spoiled invalid ungültig ungültige nuls nulos overvotes undervotes";
 
@@ -159,8 +159,13 @@ pub(super) fn has_word(text: &str, words: &str) -> bool {
 }
 
 /// Whether a label speaks of ballots or voters, as `Ballot papers not returned` does.
+pub(super) fn speaks_of_papers(label: &str) -> bool {
+    has_word(&folded(label), PAPERS)
+}
+
+/// Whether it speaks of those or of votes, as `Votes withheld` does.
 pub(super) fn speaks_of_ballots(label: &str) -> bool {
-    has_word(&folded(label), FIGURES)
+    speaks_of_papers(label) || has_word(&folded(label), VOTES)
 }
 
 /// Whether a label has a word for spoilt ballots, as `Rejected: unsigned` does.
@@ -186,6 +191,8 @@ fn phrase(text: &str) -> Option<Answer> {
             meaning = Some(Answer::Overvote);
         } else if SKIPPED.contains(&word) || word == "under" {
             meaning = meaning.or(Some(Answer::Skipped));
+        } else if NO_OPINION.contains(&word) {
+            meaning = meaning.or(Some(Answer::NoOpinion));
         } else if !has_word(word, CONJUNCTIONS) {
             return None;
         }

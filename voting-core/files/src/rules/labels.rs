@@ -116,7 +116,7 @@ fn check_row_order(head: Row<'_>, rows: &[Row<'_>]) -> Result<(), ReadError> {
         }
         if let Some((_, row)) = neighbours.iter().find(|(above, row)| place(above) > place(row)) {
             let what = format_args!("`{}` puts a list in another order than its rows do", clip(heading));
-            let advice = "call the column `position` if it gives the order, or else delete it";
+            let advice = "call the column `position` if it gives the order, or else rename or delete it";
             return Err(ReadError::new(Reason::Wrong, what, advice).at(row.line()));
         }
     }

@@ -8,15 +8,22 @@ use std::collections::HashMap;
 use voting_count::MAX_OPTIONS;
 
 use super::contests::{Contests, is_a_place, names_a_contest};
+use super::people::MAX_COLUMNS;
 use super::people::headings::{is_a_row_detail, names_a_list, names_a_station, names_part_of_a_name};
 use super::vocabulary::folded;
 use crate::ballots::answers::side;
+use crate::ballots::words::has_word;
 use crate::ballots::{Advice, ReadError, Reason, Setting};
 
-/// Most columns that are examined. Each is looked at in every row.
-const MAX_COLUMNS: usize = 100;
+/// Most characters by which groups and places are told apart.
+const MAX_CHARACTERS: usize = 200;
 /// Words in the heading of a column that sorts the candidates of one contest.
-const TRAITS: [&str; 8] = ["gender", "sex", "geschlecht", "sexe", "sexo", "affiliation", "result", "gewählt"];
+const TRAITS: &str = "gender sex geschlecht sexe sexo affiliation incumbent result outcome winner gewählt ergebnis élu résultat";
+
+/// Cuts a cell short. It may stand for all the rows below it, and each of them copies it.
+pub(super) fn shortened(cell: &str) -> String {
+    cell.chars().take(MAX_CHARACTERS).collect()
+}
 
 /// The groups into which one column splits the rows.
 #[derive(Default)]
@@ -37,7 +44,7 @@ impl Groups {
     pub(super) fn of(headings: &[&str], taken: &[usize]) -> Vec<Self> {
         let mut all = Vec::new();
         for (column, heading) in headings.iter().enumerate().take(MAX_COLUMNS) {
-            let is_a_trait = |word: &str| TRAITS.contains(&word) || names_a_list(word);
+            let is_a_trait = |word: &str| has_word(word, TRAITS) || names_a_list(word);
             let is_known = names_a_contest(heading) || names_a_station(heading) || names_part_of_a_name(heading);
             let is_a_detail = is_a_row_detail(heading) || folded(heading).split(' ').any(is_a_trait);
             if !taken.contains(&column) && !is_known && !is_a_detail {
@@ -51,7 +58,7 @@ impl Groups {
     pub(super) fn add(&mut self, cell: &str, line: u64, name: &str, rival: &str, votes: u64) {
         // A group may be named only in its first row.
         if cell.contains(char::is_alphabetic) && !is_a_place(cell) && side(cell).is_none() {
-            let group = folded(cell);
+            let group = folded(&shortened(cell));
             self.runs += usize::from(group != self.current);
             self.current = group;
             self.first_two.add(cell, line);

@@ -10,7 +10,7 @@ use indexmap::IndexSet;
 
 use super::account::Account;
 use super::contests::Contests;
-use super::groups::Groups;
+use super::groups::{Groups, shortened};
 use super::people::headings::{describes_a_person, is_a_row_detail, may_name_a_home, names_a_place, names_part_of_a_name};
 use super::people::{MAX_COLUMNS, names_a_list, names_a_person};
 use super::plan::Plan;
@@ -25,7 +25,7 @@ use crate::blt::clip;
 
 /// Most columns of places among which sums are sought. Every combination of them is tried.
 const MAX_PLACES: usize = 4;
-/// Fewest votes with which two places are unlikely to have the same result by chance.
+/// Fewest votes with which a place is unlikely to equal others by chance.
 const MIN_UNLIKELY_VOTES: u64 = 10;
 
 /// What the rows of a table are.
@@ -119,7 +119,7 @@ impl<'a> Repeats<'a> {
     pub(super) fn locate(&mut self, cells: &[&str]) {
         for column in &mut self.columns {
             if let Some(cell) = column.at.and_then(|at| cells.get(at)).filter(|cell| !cell.is_empty()) {
-                (*cell).clone_into(&mut column.latest);
+                column.latest = shortened(cell);
             }
         }
     }
@@ -198,6 +198,9 @@ impl<'a> Repeats<'a> {
         if matches!(self.kind, Kind::Answers | Kind::Ballots) && has_owners {
             return Ok(());
         }
+        if self.rows.len() == MAX_LABELS && self.columns.len() > 1 {
+            account.remark(format!("only the first {MAX_LABELS} rows are checked for subtotals of places and for separate votes"));
+        }
         for column in unknown {
             let mut contests = Contests::default();
             for row in self.split_by(column, &places).into_iter().flatten() {
@@ -265,7 +268,7 @@ impl<'a> Repeats<'a> {
         let Some(row) = found else { return Ok(()) };
         let place = clip(&self.texts[row.cells[column]]);
         let what = format!("in {}, `{place}` seems to repeat the votes of other rows", self.columns[column].label());
-        let advice = "delete its rows if they are totals, or else give one total for each name";
+        let advice = "delete its rows if they are totals, or else add up the rows of each name yourself";
         Err(ReadError::new(Reason::Wrong, what, advice).at(row.line))
     }
 
@@ -296,11 +299,9 @@ impl<'a> Repeats<'a> {
             if votes.of(own).checked_mul(2) != Some(sum) {
                 differing.insert(place);
             }
-            names.add(place, 1);
-            // A sum of several places is rarely chance. A copy of one may be, above all if there are further places below.
-            if parts > 2 && row.votes > 0 {
-                evidence.add(place, row.votes.max(MIN_UNLIKELY_VOTES / 2));
-            } else if !only_above {
+            // A sum of several places is rarely chance. A copy of one may be, if both are unanimous or further places follow.
+            if parts > 2 || (row.votes > 0 && !only_above) {
+                names.add(place, 1);
                 evidence.add(place, row.votes);
             }
         }

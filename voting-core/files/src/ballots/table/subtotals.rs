@@ -15,7 +15,7 @@ use super::vocabulary::{
 };
 use crate::ballots::answers::{Side, side};
 use crate::ballots::irregular::is_pool;
-use crate::ballots::words::{Answer, answer, non_vote, speaks_of_ballots, speaks_of_spoiling, without_ballots};
+use crate::ballots::words::{Answer, answer, non_vote, speaks_of_ballots, speaks_of_papers, speaks_of_spoiling, without_ballots};
 use crate::ballots::{Advice, ReadError, Reason, Setting};
 use crate::blt::clip;
 
@@ -108,6 +108,11 @@ fn subject(label: &str) -> Option<String> {
     }
     let is_filler = |word: &str| is_sum_word(word) || VOTES.contains(&word) || matches!(word, "for" | "of" | "sub" | "für");
     Some(text.split(' ').filter(|word| !is_filler(word)).collect::<Vec<_>>().join(" "))
+}
+
+/// Whether a label is one such as `Others` or `Other votes`.
+fn stands_for_others(label: &str) -> bool {
+    is_remainder(label) || is_remainder(&without_ballots(label))
 }
 
 fn name_or_figure(label: &str) -> String {
@@ -297,7 +302,7 @@ impl Subtotals {
             self.names.insert(entry.name.to_owned());
         }
         let counted = if self.counts_lists { entry.list } else { entry.name };
-        if entry.votes > 0 && !entry.has_voter && is_remainder(counted) {
+        if entry.votes > 0 && !entry.has_voter && stands_for_others(counted) {
             self.remainder.get_or_insert_with(|| (entry.line, clip(counted)));
         }
         if let Some((label, subject)) = suspect {
@@ -338,13 +343,13 @@ impl Subtotals {
             && answer(label).is_none()
             && !(self.has_listed && account.may_count(label))
         {
-            let is_a_figure = speaks_of_ballots(label) && !is_pool(label);
+            let is_a_figure = speaks_of_ballots(label) && !is_pool(label) && !stands_for_others(label);
             let is_spoilt = speaks_of_spoiling(label);
             if !self.has_listed {
                 if (is_a_figure || is_spoilt) && self.figures.len() < MAX_LABELS {
                     self.figures.push((entry.line, clip(label)));
                 }
-            } else if is_a_figure && !is_spoilt {
+            } else if is_a_figure && speaks_of_papers(label) && !is_spoilt {
                 account.skip_row(entry.line);
                 self.left_out.extend((self.left_out.len() <= MAX_NOTES).then(|| left_out(entry.line, label)));
                 return;
@@ -495,6 +500,9 @@ impl Subtotals {
         let for_listed = self.whole.votes.saturating_sub(self.unlisted_votes);
         let with_blanks = self.all.saturating_sub(self.unlisted_votes);
         let votes_of = |name: &str| self.whole.by_name.get(name).copied().unwrap_or(0);
+        // A sum is more than each of its parts. A name that only equals the one candidate with votes has tied with them.
+        let listed = self.whole.by_name.iter().filter(|(name, _)| account.may_count(name));
+        let most_for_one = listed.map(|(_, votes)| *votes).max().unwrap_or(0);
         for _ in 0..MAX_UNLISTED_SUMS {
             let skipped = self.all - all;
             let is_a_sum = |votes: u64| {
@@ -504,7 +512,7 @@ impl Subtotals {
                     all.saturating_sub(votes),
                     self.whole.votes.saturating_sub(skipped.saturating_add(votes)),
                 ];
-                votes > 0 && self.whole.by_name.len() > 2 && others.contains(&votes)
+                votes > most_for_one && self.whole.by_name.len() > 2 && others.contains(&votes)
             };
             let found = self.unlisted.iter().find(|(line, name)| !account.is_skipped(*line) && is_a_sum(votes_of(name)));
             let Some((line, name)) = found else { break };
@@ -524,8 +532,8 @@ impl Subtotals {
         let all = unnamed.fold(all, u64::saturating_add);
         let what = format!("`{label}` is {turnout}, but the rows add up to {all}");
         // A ballot may have several votes, and spoilt ones may have no row.
-        if self.abstentions == 0 || *turnout >= all {
-            return Ok((*turnout != all).then(|| format!("line {line}: {what}, which is taken as the turnout")));
+        if *turnout >= all || all - turnout > self.abstentions {
+            return Ok((*turnout != all).then(|| format!("line {line}: {what}; their sum is taken as the turnout")));
         }
         if all - turnout != self.abstentions {
             return Err(ReadError::new(Reason::Wrong, what, "correct it, or delete the rows that are no ballots").at(*line));

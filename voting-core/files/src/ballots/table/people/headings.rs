@@ -72,8 +72,8 @@ const IDENTITIES: [&str; 9] = [
 const STATIONS: [&str; 8] = ["station", "precinct", "polling", "wahllokal", "wahlbezirk", "stimmbezirk", "bureau", "mesa"];
 /// Words in the heading of other places where votes are cast, and of ways of voting.
 const PLACES: &str = "stations precincts ward district county constituency division box booth batch tabulator machine table place \
-    location site venue centre center method channel mode counting source sprengel urne wahlart briefwahl tisch circonscription \
-    canton distrito urna casilla colegio circunscripción seggio sezione stembureau seção";
+    location site venue centre center method channel mode source sprengel urne wahlart briefwahl tisch circonscription \
+    canton kanton bundesland distrito urna casilla colegio circunscripción seggio sezione stembureau seção";
 /// Words for a place that could also be where a candidate belongs.
 const HOMES: &str = "branch chapter region area zone section department unit campus school faculty building room hall town city \
     village parish borough municipality state province country ort stadt gemeinde land standort abteilung sektion commune ville \
@@ -115,8 +115,11 @@ pub(in crate::ballots::table) fn is_a_row_detail(heading: &str) -> bool {
 /// Whether a heading says where or how votes were cast.
 pub(in crate::ballots::table) fn names_a_place(heading: &str) -> bool {
     let text = folded(heading);
-    let is_compound = ["bezirk", "kreis", "lokal", "vote type", "ballot type"].iter().any(|end| text.ends_with(end));
-    is_compound || has_word(&text, PLACES) || names_a_station(heading) || may_name_a_home(heading)
+    // `PrecinctName` and `Gemeindename` are single words.
+    let text = text.trim_end_matches("name").trim_end_matches("id").trim_end();
+    let is_compound =
+        ["bezirk", "kreis", "lokal", "vote type", "ballot type", "counting group"].iter().any(|end| text.ends_with(end));
+    is_compound || has_word(text, PLACES) || names_a_station(text) || may_name_a_home(text)
 }
 
 /// Whether such a heading could also say where a candidate belongs.
