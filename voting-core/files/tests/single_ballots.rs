@@ -200,3 +200,88 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn numbers_that_count_up_beside_distinct_candidates_may_be_votes() {
+    let text = "Candidate,Number|Ada,1|Bob,2|Cyd,3";
+    assert_has(&plain("", text).unwrap_err(), "`Number` could number the ballots");
+    // With three rows, the last could be the total of the others.
+    assert_eq!(outcome(counter(""), &format!("{text}|Dan,4"), &weighed_by("Number")).unwrap().0, "Dan");
+    assert_eq!(outcome(counter("seats = 3"), text, &in_columns(&["Candidate"])).unwrap().0, "Ada; Bob; Cyd");
+    assert_eq!(plain("", "Candidate,Number|Ada,1|Ada,2|Cyd,3").unwrap().0, "Ada");
+}
+
+#[test]
+fn second_votes_are_found_late_in_a_long_file() {
+    let mut lines = vec!["Voter,Item,Rank 1".to_owned()];
+    for item in ["Chair", "Clerk"] {
+        lines.extend((0..10_001).map(|voter| format!("v{voter},{item},Ada")));
+    }
+    assert_has(&plain("", &lines.join("|")).unwrap_err(), "`Item` has both `Chair` and `Clerk`");
+}
+
+#[test]
+fn a_note_says_that_an_unlisted_row_is_taken_for_a_total() {
+    let options = ReadOptions { candidates: names(&["Ada", "Bob"]), ..ReadOptions::default() };
+    let notes = outcome(counter(""), "Candidate,Votes|Ada,20|Bob,12|Cyd,32", &options).unwrap().1;
+    assert_has(&notes, "`Cyd` equals the sum of other rows, so it is taken for a total");
+    assert_has(&notes, "if it is none, list it among the candidates");
+}
+
+/// Red has the most votes of any list, and Cyd of any person. `order` arranges the columns of lists, people and votes.
+fn lists_and_people(headings: [&str; 3], order: &[usize]) -> String {
+    let rows = [headings, ["Red", "Ada", "30"], ["Red", "Bob", "25"], ["Blue", "Cyd", "41"]];
+    rows.map(|row| order.iter().map(|column| row[*column]).collect::<Vec<_>>().join(",")).join("|")
+}
+
+#[test]
+fn a_method_for_people_counts_the_people_beside_their_lists() {
+    for order in [[0, 1, 2], [1, 0, 2], [2, 0, 1]] {
+        for headings in [
+            ["Party", "Candidate", "Votes"],
+            ["Party", "Name", "Votes"],
+            ["List", "Surname", "Votes"],
+            ["Partei", "Bewerber", "Stimmen"],
+            ["Parti", "Nom", "Voix"],
+            ["Partido", "Nombre", "Votos"],
+        ] {
+            let text = lists_and_people(headings, &order);
+            assert_eq!(plain("", &text).unwrap().0, "Cyd", "{text}");
+        }
+        let text = lists_and_people(["Party", "Candidate", "Votes"], &order);
+        let lists = ReadOptions { candidates: names(&["Red", "Blue"]), ..ReadOptions::default() };
+        for options in [lists, in_columns(&["Party"])] {
+            assert_eq!(outcome(counter(""), &text, &options).unwrap().0, "Red", "{text}");
+        }
+    }
+    assert_eq!(plain("", "Name,Party,Weight|Ada,Red,30|Bob,Red,25|Cyd,Blue,41").unwrap().0, "Red");
+}
+
+#[test]
+fn a_doubtful_column_of_names_is_refused_or_named() {
+    let table = |first, second| lists_and_people([first, second, "Votes"], &[0, 1, 2]);
+    assert_has(&plain("", &table("Camp", "Runner")).unwrap_err(), "contain names");
+    assert_has(&plain("", &table("Proposal", "Selection")).unwrap_err(), "could each say whom the votes are for");
+    assert_eq!(outcome(counter(""), &table("Proposal", "Selection"), &in_columns(&["Selection"])).unwrap().0, "Cyd");
+    assert_has(&plain("", &table("Party", "Runner")).unwrap().1, "if `Runner` has the candidates");
+    assert_has(&plain("", "Party,Surname,Votes|Red,Roy,30|Blue,Roy,25|Tan,Oak,41").unwrap_err(), "`Roy` already has a row");
+}
+
+const NAMES: &str = "Party,List,Partei,Parti,Partido,Candidate,Kandidat,Name,Nom,Nombre,Surname,Option,Choice,Proposal,Team,Runner";
+
+proptest! {
+    #![proptest_config(ProptestConfig { cases: 1_000, rng_seed: RngSeed::Fixed(7), ..ProptestConfig::default() })]
+
+    #[test]
+    fn the_order_of_the_columns_of_totals_never_decides(
+        headings in subsequence(NAMES.split(',').collect::<Vec<_>>(), 2).prop_shuffle(),
+        votes in select(vec!["Votes", "Stimmen", "Count", "Total"]),
+        order in Just(vec![0, 1, 2]).prop_shuffle(),
+        rules in select(vec!["", "seats = 2", "method = 'approval'"]),
+    ) {
+        let count = |order: &[usize]| plain(rules, &lists_and_people([headings[0], headings[1], votes], order));
+        if let (Ok((one, _)), Ok((other, _))) = (count(&[0, 1, 2]), count(&order)) {
+            prop_assert_eq!(one, other);
+        }
+    }
+}

@@ -17,8 +17,6 @@ use crate::ballots::words::non_vote;
 use crate::ballots::{Advice, ReadError, Reason};
 use crate::blt::clip;
 
-/// The lines among which voters who vote again are sought, so that a large file is not read once more.
-const MAX_SAMPLED_LINES: u64 = 10_000;
 /// Headings of a column that says which vote a row belongs to.
 const CONTESTS: [&str; 14] = [
     "contest",
@@ -137,16 +135,17 @@ fn second_votes(
     let mut rows = 0;
     sheet.rows(&mut |row| {
         if row.line > plan.head_line && !plan.is_repeated_in(row) && survey::voter(row.cell(voter)).is_some() {
-            let cell = column.map_or("", |column| row.cell(column));
-            let value = hashes.hash_one(cell);
             let voter = hashes.hash_one(row.cell(voter));
             rows += 1;
             voters.insert(voter);
-            values.insert(value);
-            pairs.insert(hashes.hash_one((voter, value)));
-            contests.add(cell, row.line);
+            if let Some(cell) = column.map(|column| row.cell(column)) {
+                let value = hashes.hash_one(cell);
+                values.insert(value);
+                pairs.insert(hashes.hash_one((voter, value)));
+                contests.add(cell, row.line);
+            }
         }
-        Ok(row.line < MAX_SAMPLED_LINES)
+        Ok(true)
     })?;
     let again = rows - voters.len();
     // Somebody who enters the ballots of many others repeats the values too.

@@ -12,6 +12,7 @@ use self::questions::is_question;
 use super::super::answers::{Side, side};
 use super::cells::{Mark, is_like_points, is_negative, mark, whole};
 use super::head::{self, Head, Kind};
+use super::people::names_a_list;
 use super::sheet::Row;
 use super::signs::is_sign;
 use super::totals::VoteColumns;
@@ -225,6 +226,7 @@ pub(super) fn plan(rows: &[Row], options: &ReadOptions, meanings: &Meanings) -> 
         _ => None,
     };
     let mut notes = Vec::from_iter(note.map(Note));
+    notes.extend(weight.and_then(|_| table.note_on_lists(&layout)));
     notes.extend(weight.and_then(|column| table.note_on_weight(column)));
     Ok(Plan { head_line: head.line, layout, weight, votes, voters, seats, has_known_heading, notes, headings: head.names })
 }
@@ -345,6 +347,7 @@ impl Table<'_> {
             return Ok(layout);
         }
         if let Some(column) = self.totals() {
+            self.check_one_column_of_names()?;
             return Ok(Layout::Ranks(vec![column]));
         }
         if let Some(columns) = self.candidates()? {
@@ -374,7 +377,10 @@ impl Table<'_> {
     fn lines(&self) -> Option<Layout> {
         let first = |kind| self.columns_of(&kind).next();
         let (voter, rank, score) = (first(Heading::Voter), first(Heading::RankOfLine), first(Heading::ScoreOfLine));
-        let candidate = first(Heading::CandidateOfLine)?;
+        let mut candidate = first(Heading::CandidateOfLine)?;
+        if names_a_list(self.name(candidate)) {
+            candidate = self.likeliest_names().first().copied().unwrap_or(candidate);
+        }
         let takes_several = rank.is_some() || self.options.method.is_some_and(|method| method.form() != BallotForm::Marks);
         (voter.is_some() && takes_several && (rank.is_some() || score.is_some())).then_some(Layout::Lines {
             voter,

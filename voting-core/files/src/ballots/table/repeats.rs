@@ -12,7 +12,7 @@ use super::account::Account;
 use super::contests::Contests;
 use super::groups::{Groups, shortened};
 use super::people::headings::{describes_a_person, is_a_row_detail, may_name_a_home, names_a_place, names_part_of_a_name};
-use super::people::{MAX_COLUMNS, names_a_list, names_a_person};
+use super::people::{MAX_COLUMNS, names_a_family, names_a_list, names_a_person};
 use super::plan::Plan;
 use super::sheet::Sheet;
 use super::subtotals::MAX_LABELS;
@@ -348,7 +348,7 @@ pub(super) fn check(
         Kind::Ballots
     } else if names_a_list(heading) {
         Kind::Lists
-    } else if names_a_person(heading) && (has_votes || folded(heading) != "option") {
+    } else if names_a_family(heading) || (names_a_person(heading) && (has_votes || folded(heading) != "option")) {
         Kind::Candidates
     } else if has_votes {
         Kind::Answers

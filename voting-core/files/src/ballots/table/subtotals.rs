@@ -123,6 +123,14 @@ fn left_out(line: u64, label: &str) -> String {
     format!("line {line}: `{}` is left out of the turnout; if those are ballots, call it `Abstain`", clip(label))
 }
 
+fn taken_for_total(line: u64, label: &str) -> String {
+    format!(
+        "line {line}: `{}` equals the sum of other rows, so it is taken for a total and left out of the turnout; if it is none, \
+         list it among the candidates, or call it `Abstain` to count its ballots as blank",
+        clip(label)
+    )
+}
+
 /// A row of a table of totals.
 pub(super) struct Entry<'a> {
     pub(super) line: u64,
@@ -452,7 +460,7 @@ impl Subtotals {
                 Some(_) if is_decided => {
                     if is_a_sum || speaks_of_ballots(label) {
                         account.skip_row(*line);
-                        doubts.push(left_out(*line, label));
+                        doubts.push(if is_a_sum { taken_for_total(*line, label) } else { left_out(*line, label) });
                     }
                     continue;
                 }
@@ -516,7 +524,7 @@ impl Subtotals {
             };
             let found = self.unlisted.iter().find(|(line, name)| !account.is_skipped(*line) && is_a_sum(votes_of(name)));
             let Some((line, name)) = found else { break };
-            notes.push(left_out(*line, name));
+            notes.push(taken_for_total(*line, name));
             all = all.saturating_sub(votes_of(name));
             for (line, _) in self.unlisted.iter().filter(|(_, other)| other == name) {
                 account.skip_row(*line);

@@ -8,7 +8,7 @@ use std::collections::{HashMap, HashSet};
 use super::cells;
 use super::people::{describes_a_person, names_a_station};
 use super::sheet::Row;
-use super::vocabulary::{Heading, folded, is_sum_word};
+use super::vocabulary::{Heading, OUTCOMES, folded, is_share_word, is_sum_word};
 use crate::ballots::{Advice, ReadError, Setting, listed};
 use crate::blt::clip;
 
@@ -33,12 +33,10 @@ const CHANNELS: [&str; 16] = [
     "procuration",
     "correo",
 ];
-/// Words that show a heading to be about something else: `Total seats`, `Post code`.
-const NOT_VOTES: [&str; 12] =
-    ["share", "percent", "percentage", "pct", "prozent", "anteil", "seats", "sitze", "mandate", "sièges", "escaños", "code"];
+/// Words other than those for shares that show a heading to be about something else: `Total seats`, `Post code`.
+const NOT_VOTES: [&str; 6] = ["seats", "sitze", "mandate", "sièges", "escaños", "code"];
 /// Words that show a number to identify or describe somebody, unless the heading also speaks of votes.
-const DETAILS: [&str; 14] =
-    ["id", "no", "nr", "number", "year", "jahr", "rank", "rang", "elected", "gewählt", "sex", "birth", "tel", "telefon"];
+const DETAILS: [&str; 12] = ["id", "no", "nr", "number", "year", "jahr", "rank", "rang", "sex", "birth", "tel", "telefon"];
 /// Whole headings that rank or describe somebody. With a number, such as `Class 2`, they may say where votes were cast.
 const DESCRIPTIONS: [&str; 3] = ["place", "class", "grade"];
 /// What to do if the votes are in several columns.
@@ -51,7 +49,7 @@ const MAX_COMPARED: usize = 20;
 /// Whether a heading announces numbers of votes.
 pub(super) fn names_votes(heading: &str) -> bool {
     let text = folded(heading);
-    if heading.contains('%') || text.split(' ').any(|word| NOT_VOTES.contains(&word)) {
+    if heading.contains('%') || text.split(' ').any(|word| is_share_word(word) || NOT_VOTES.contains(&word)) {
         return false;
     }
     let is_telling =
@@ -179,7 +177,13 @@ impl Numbers<'_> {
             let has_rows = self.most_rows_of_a_name() > 1 || self.cells(column).all(|cell| Some(cell) == first);
             return has_rows && !text.contains(|c: char| c.is_ascii_digit());
         }
-        let is_detail = |word: &str| NOT_VOTES.contains(&word) || DETAILS.contains(&word) || word.ends_with("nummer");
+        let is_detail = |word: &str| {
+            is_share_word(word)
+                || OUTCOMES.contains(&word)
+                || NOT_VOTES.contains(&word)
+                || DETAILS.contains(&word)
+                || word.ends_with("nummer")
+        };
         matches!(kind, Heading::Metadata | Heading::Voter | Heading::Number | Heading::RankOfLine)
             || heading.contains('%')
             || text.split(' ').any(is_detail)

@@ -1,5 +1,6 @@
 //! The vocabulary of headings and cells in ballot exports, in several languages.
 
+use super::totals::VOTES;
 pub(super) use crate::ballots::words::{Answer, answer, folded, is_invisible, says_invalid};
 
 /// A word of a heading, or a number in it.
@@ -96,11 +97,14 @@ const ORDINALS: &[&[&str]] = &[
 const ENDINGS: &[&str] =
     &["st", "nd", "rd", "th", "er", "re", "ere", "e", "eme", "ème", "nde", "a", "o", "ª", "º", "°", "te", "ter", "de", "ste"];
 
+/// Words for a part of the whole.
+const SHARES: [&str; 5] = ["share", "percent", "percentage", "prozent", "anteil"];
+/// Headings of a column that says who has won.
+pub(super) const OUTCOMES: [&str; 3] = ["elected", "gewählt", "élu"];
+/// Headings above a number of ballots, beside the words for votes.
 const WEIGHTS: &[&str] = &[
     "weight",
     "count",
-    "votes",
-    "ballots",
     "frequency",
     "freq",
     "quantity",
@@ -117,22 +121,17 @@ const WEIGHTS: &[&str] = &[
     "ballot count",
     "vote count",
     "ballots cast",
-    "stimmen",
     "anzahl",
     "häufigkeit",
     "gewicht",
     "stimmzettel",
     "nombre",
-    "voix",
     "bulletins",
     "poids",
-    "votos",
     "cantidad",
     "peso",
-    "voti",
     "schede",
     "aantal",
-    "stemmen",
 ];
 const NUMBERS: &[&str] = &["number", "n", "numero", "número", "numéro"];
 const SUMS: &[&str] = &[
@@ -594,10 +593,11 @@ impl Heading {
         }
         let whole = folded(heading);
         let is = |words: &[&str]| words.contains(&whole.as_str());
-        let kinds: [(&[&str], Self); 10] = [
+        let kinds: [(&[&str], Self); 11] = [
             (RANK_OF_LINE, Self::RankOfLine),
             (CANDIDATE_OF_LINE, Self::CandidateOfLine),
             (SCORE_OF_LINE, Self::ScoreOfLine),
+            (&VOTES, Self::Weight),
             (WEIGHTS, Self::Weight),
             (NUMBERS, Self::Number),
             (SUMS, Self::Sum),
@@ -699,6 +699,16 @@ pub(super) fn names_an_order(heading: &str) -> bool {
     let text = folded(heading);
     let has_ordinal = tokens(heading).iter().any(|token| matches!(token, Token::Ordinal(_))) && !text.contains("vot");
     has_ordinal || ["rank", "rang", "pref", "préf", "präf"].iter().any(|word| text.contains(word))
+}
+
+/// Whether a folded word announces percentages in a table of totals.
+pub(super) fn is_share_word(word: &str) -> bool {
+    SHARES.contains(&word) || word == "pct"
+}
+
+/// Whether a folded word announces voters' shares, as `Miteigentumsanteile` does. Beside ballots, `pct` may be a precinct.
+pub(super) fn ends_like_a_share(word: &str) -> bool {
+    SHARES.iter().chain(&["shares", "anteile"]).any(|end| word.ends_with(end))
 }
 
 /// Whether a folded word means a sum.

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::super::cells::whole;
 use super::super::sheet::is_fence;
-use super::super::vocabulary::folded;
+use super::super::vocabulary::{OUTCOMES, folded, is_share_word};
 use crate::ballots::ReadError;
 use crate::ballots::words::has_word;
 use crate::blt::clip;
@@ -79,7 +79,7 @@ const HOMES: &str = "branch chapter region area zone section department unit cam
     village parish borough municipality state province country ort stadt gemeinde land standort abteilung sektion commune ville \
     région département municipio provincia sección comune gemeente";
 /// Headings of columns that differ from row to row without saying where the votes were cast. The first is that of `#`.
-const ROW_DETAILS: [&str; 25] = [
+const ROW_DETAILS: [&str; 18] = [
     "",
     "note",
     "notes",
@@ -98,18 +98,12 @@ const ROW_DETAILS: [&str; 25] = [
     "index",
     "rank",
     "rang",
-    "share",
-    "percent",
-    "percentage",
-    "pct",
-    "prozent",
-    "anteil",
-    "elected",
 ];
 
 /// Whether a heading announces such a detail.
 pub(in crate::ballots::table) fn is_a_row_detail(heading: &str) -> bool {
-    !heading.is_empty() && ROW_DETAILS.contains(&folded(heading).as_str())
+    let text = folded(heading);
+    !heading.is_empty() && (ROW_DETAILS.contains(&text.as_str()) || OUTCOMES.contains(&text.as_str()) || is_share_word(&text))
 }
 
 /// Whether a heading says where or how votes were cast.

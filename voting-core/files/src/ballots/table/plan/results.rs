@@ -2,18 +2,13 @@
 
 use voting_count::CountMethodId;
 
-use super::super::people::{names_a_list, names_a_person};
+use super::super::people::{names_a_family, names_a_list, names_a_person};
 use super::super::subtotals::is_summary;
 use super::super::totals::{VoteColumns, names_votes, no_votes_column};
-use super::super::vocabulary::{Heading, folded, names_a_weight};
-use super::{Layout, Table};
-use crate::ballots::{Advice, ReadError, Reason, Setting};
+use super::super::vocabulary::{Heading, OUTCOMES, folded, is_share_word, names_a_weight};
+use super::{Layout, Table, distinct};
+use crate::ballots::{Advice, Note, ReadError, Reason, Setting, listed};
 use crate::blt::clip;
-
-/// Headings of a column that says who has won.
-const OUTCOMES: [&str; 3] = ["elected", "gewählt", "élu"];
-/// Headings of a column of percentages.
-const SHARES: [&str; 6] = ["share", "percent", "percentage", "pct", "prozent", "anteil"];
 
 impl Table<'_> {
     /// Beside names and their votes, `Elected` and `%` are neither candidates nor questions.
@@ -25,7 +20,7 @@ impl Table<'_> {
         for ((kind, name), stats) in self.kinds.iter_mut().zip(&self.head.names).zip(&self.column_stats) {
             let text = folded(name);
             // `5%` may be an option.
-            let names_a_share = SHARES.contains(&text.as_str()) || (name.contains('%') && !name.contains(char::is_numeric));
+            let names_a_share = is_share_word(&text) || (name.contains('%') && !name.contains(char::is_numeric));
             // Figures such as `-2.1` are no marks, whatever their heading.
             let has_figures = stats.typos > 0 && (names_a_share || (has_people && stats.texts > stats.numbers));
             if *kind == Heading::Other && (OUTCOMES.contains(&text.as_str()) || has_figures) {
@@ -45,16 +40,12 @@ impl Table<'_> {
         let columns = || 0..self.kinds.len();
         let has_weight = self.kinds.iter().any(|kind| matches!(kind, Heading::Weight | Heading::Number | Heading::Sum))
             || self.options.weight_column.is_some();
-        let named = || {
-            self.columns_of(&Heading::CandidateOfLine)
-                .filter(|column| self.stats(*column).has_texts() || self.stats(*column).has_words())
-        };
         // Where lists are counted, other numbers beside them are no candidates, but polling stations or earlier results.
         if self.options.method.is_some_and(CountMethodId::is_list_method) {
             let has_votes = columns().any(|column| {
                 self.stats(column).digits > 0 && (names_votes(self.name(column)) || self.options.weight_column.is_some())
             });
-            if let Some(list) = named().find(|column| has_votes && names_a_list(self.name(*column))) {
+            if let Some(list) = self.named_columns().find(|column| has_votes && names_a_list(self.name(*column))) {
                 return Some(list);
             }
         }
@@ -67,8 +58,82 @@ impl Table<'_> {
             let mut texts = columns().filter(is_one);
             texts.next().filter(|_| texts.next().is_none())
         };
-        let names = named().next().or_else(texts)?;
+        let names = self.likeliest_names().first().copied().or_else(texts)?;
         (has_weight && !self.has_marks_beside(names)).then_some(names)
+    }
+
+    /// The columns of words under a heading such as `Candidate`, `Party` or `Answer`.
+    fn named_columns(&self) -> impl Iterator<Item = usize> + '_ {
+        self.columns_of(&Heading::CandidateOfLine)
+            .filter(|column| self.stats(*column).has_texts() || self.stats(*column).has_words())
+    }
+
+    fn counts_people(&self) -> bool {
+        self.options.method.is_some_and(|method| !method.is_list_method())
+    }
+
+    /// Returns the columns with the best claim to name those who are counted, wherever they stand.
+    pub(super) fn likeliest_names(&self) -> Vec<usize> {
+        let mut columns: Vec<usize> = self.named_columns().collect();
+        if !self.counts_people() {
+            return columns;
+        }
+        let is_list = |column: usize| names_a_list(self.name(column));
+        let is_person = |column: usize| names_a_person(self.name(column)) || names_a_family(self.name(column));
+        let texts = || (0..self.kinds.len()).filter(|column| self.stats(*column).has_texts());
+        // Beside a list and its votes, `Name` is a candidate's. Beside an answer or a weight, it is a voter's.
+        if self.has_votes() && texts().any(is_list) && columns.iter().all(|column| is_list(*column)) {
+            columns = texts().filter(|column| is_list(*column) || is_person(*column)).collect();
+        }
+        let listed: Vec<String> = self.options.candidates.iter().map(|name| folded(name)).collect();
+        let preferences: [&dyn Fn(usize) -> bool; 5] = [
+            &|column| {
+                self.options.rank_columns.iter().any(|name| self.find(name, Setting::RankColumns).is_ok_and(|at| at == column))
+            },
+            &|column| !listed.is_empty() && self.rows.iter().any(|row| listed.contains(&folded(row.cell(column)))),
+            &is_person,
+            // `Nombre` is a given name beside `Apellido`.
+            &|column| names_a_family(self.name(column)),
+            // Where the rows are voters, a party is their own.
+            &|column| !is_list(column) && !self.has_votes(),
+        ];
+        for is_preferred in preferences {
+            if columns.iter().any(|column| is_preferred(*column)) {
+                columns.retain(|column| is_preferred(*column));
+            }
+        }
+        columns
+    }
+
+    /// Refuses a table of totals in which only the order of the columns would say who is counted.
+    pub(super) fn check_one_column_of_names(&self) -> Result<(), ReadError> {
+        let labels = self.labels(&self.likeliest_names());
+        if labels.len() < 2 || !self.counts_people() {
+            return Ok(());
+        }
+        let what = format!("{} could each say whom the votes are for", listed(&labels));
+        let advice = "name one of them with `--rank-columns`, or delete the others";
+        Err(ReadError::ambiguous(Setting::RankColumns, what, advice).at(self.head.line))
+    }
+
+    /// Says that lists are counted by a method for people, if a column under an unknown heading may have those.
+    pub(super) fn note_on_lists(&self, layout: &Layout) -> Option<Note> {
+        let lists = layout.only_column().filter(|column| self.counts_people() && names_a_list(self.name(*column)))?;
+        let other = self.columns_of(&Heading::Other).find(|column| *column != lists && self.stats(*column).has_texts())?;
+        let lists = clip(self.name(lists));
+        let other = clip(self.name(other));
+        let note = format!("the votes are counted for each `{lists}`; if `{other}` has the candidates, call it `Candidate`");
+        self.options.rank_columns.is_empty().then_some(Note(note))
+    }
+
+    /// Returns a column that counts up beside candidates who have one row each. It may have their votes, or number the ballots.
+    pub(super) fn serial_or_votes(&self, layout: &Layout) -> Option<usize> {
+        let names = layout.only_column().filter(|column| names_a_person(self.name(*column)) || names_a_list(self.name(*column)))?;
+        let repeats = distinct(self.rows.iter().map(|row| row.cell(names))).len() < self.rows.len();
+        if repeats || self.kinds.contains(&Heading::Voter) {
+            return None;
+        }
+        self.columns_of(&Heading::Number).find(|column| self.stats(*column).digits > 1)
     }
 
     /// The columns of numbers or ticks that could be candidates.

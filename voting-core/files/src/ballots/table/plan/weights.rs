@@ -4,13 +4,10 @@
 
 use super::super::people::names_a_station;
 use super::super::totals::VOTES;
-use super::super::vocabulary::{Heading, folded, names_a_weight};
+use super::super::vocabulary::{Heading, ends_like_a_share, folded, names_a_weight};
 use super::{Layout, Table, distinct};
 use crate::ballots::{Advice, Note, ReadError, Setting, listed};
 use crate::blt::clip;
-
-/// How words for a part of the whole end.
-const SHARES: [&str; 7] = ["share", "shares", "percent", "percentage", "prozent", "anteil", "anteile"];
 
 /// Whether a cell is a quantity such as `12`, `10,5 %` or `120/1000`. Dates and times are not.
 fn is_quantity(cell: &str) -> bool {
@@ -34,7 +31,11 @@ impl Table<'_> {
         };
         let is_settled = !self.options.rank_columns.is_empty() || !self.options.candidate_columns.is_empty();
         let mut doubt = None;
-        if let Some(column) = weight.filter(|column| one_each.is_some() && self.may_number_ballots(*column, layout)) {
+        let numbers = match weight {
+            Some(column) => self.may_number_ballots(column, layout).then_some(column),
+            None => self.serial_or_votes(layout),
+        };
+        if let Some(column) = numbers.filter(|_| one_each.is_some()) {
             doubt = Some((column, "could number the ballots, or say how often each counts"));
             weight = None;
         }
@@ -106,8 +107,7 @@ impl Table<'_> {
         let first = self.filled(column).next().unwrap_or_default();
         let unit = first.find(['%', '/']).map(|at| &first[at..]);
         let has_unit = unit.is_some_and(|unit| self.filled(column).all(|cell| cell.ends_with(unit)));
-        let is_named =
-            heading.split(' ').any(|word| SHARES.iter().any(|end| word.ends_with(end))) || self.name(column).contains('%');
+        let is_named = heading.split(' ').any(ends_like_a_share) || self.name(column).contains('%');
         (is_named || (has_unit && self.kinds[column] != Heading::Metadata)) && self.filled(column).any(|cell| cell != first)
     }
 
