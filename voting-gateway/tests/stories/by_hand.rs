@@ -6,6 +6,7 @@ use voting_core::count::bylaws::IfTooFew;
 use voting_core::count::{MajorityBase, RequiredMajority};
 
 use crate::campaign::{Troupe, Twin};
+use crate::epilogue::Case;
 use crate::laws::{own_rules, stranger};
 use crate::pairs::Feature;
 use crate::site::Site;
@@ -220,4 +221,37 @@ async fn a_swap_shows_in_an_open_vote_and_not_in_a_secret_one() {
         assert_eq!(stranger::check(&views[0], &views[1]).is_err(), is_noticed, "{secrecy:?}");
     }
     site.switch_off().await;
+}
+
+/// Plays a story, and returns whether it has come to a case.
+async fn comes_to(case: Case, story: &Story) -> bool {
+    let mut troupe = Troupe::default();
+    let outcome = Box::pin(troupe.perform(story, None)).await;
+    outcome.unwrap_or_else(|fault| panic!("{fault:?}\n{:#?}", troupe.diary)).cases.contains(&case)
+}
+
+/// Two posts that nobody may hold together.
+fn two_offices() -> [Question; 2] {
+    let chair = Question { options: vec!["Ada", "Bob", "Cyd"], ..Question::plain_motion("Chair") };
+    let own = OwnRules { has_one_office: true, ..OwnRules::default() };
+    [chair.clone(), Question { title: "Treasurer", own, ..chair }]
+}
+
+#[tokio::test]
+async fn a_by_election_and_a_run_off_wait_for_each_other() {
+    let vote = |who, name| Step::Cast { item: 0, who, caster: who, mind: vec![vec!["Ada"], vec![name]] };
+    let mut story = motion(Secrecy::Open, [vote(0, "Bob"), vote(1, "Cyd")]);
+    story.agenda[0].questions = two_offices().into();
+    story.desk.fills_vacancies = true;
+    assert!(comes_to(Case::ByElectionAndRunOff, &story).await);
+}
+
+#[tokio::test]
+async fn by_elections_for_posts_from_two_votes_of_a_meeting_wait_for_each_other() {
+    let round =
+        |item, name| [Step::Open { item }, Step::Cast { item, who: 0, caster: 0, mind: vec![vec![name]] }, Step::Close { item }];
+    let mut story = meeting([], [round(0, "Ada"), round(1, "Bob")].concat());
+    story.agenda = two_offices().map(|question| Item { questions: vec![question], ..story.agenda[0].clone() }).into();
+    story.desk.fills_vacancies = true;
+    assert!(comes_to(Case::TwoByElections, &story).await);
 }

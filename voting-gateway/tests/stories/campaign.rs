@@ -7,6 +7,7 @@ use std::time::{Duration, Instant};
 use futures_util::FutureExt as _;
 use serde_json::Value;
 
+use crate::epilogue::{self, Case};
 use crate::fault::{Checked, Fault, Law};
 use crate::laws::guises::{self, Guise};
 use crate::laws::{desk, stored, stranger};
@@ -14,7 +15,7 @@ use crate::pairs::Feature;
 use crate::rollback::Rollback;
 use crate::shrink::simplest;
 use crate::site::Site;
-use crate::stage::{play, play_with};
+use crate::stage::{Year, play, play_with};
 use crate::story::Story;
 
 /// Starting a server costs as much as a story. A much longer ledger would slow every story down.
@@ -53,6 +54,7 @@ pub(crate) struct Passed {
     pub(crate) features: Vec<BTreeSet<Feature>>,
     pub(crate) results: Vec<Value>,
     pub(crate) has_twin: bool,
+    pub(crate) cases: BTreeSet<Case>,
 }
 
 /// Plays one story after the other. Those that need no disk share a server.
@@ -98,29 +100,43 @@ impl Troupe {
 }
 
 async fn perform_on(site: &mut Site, story: &Story, twin: Option<Twin>, diary: &mut Vec<String>) -> Checked<Passed> {
-    let device = site.device();
     let played = play(story, site, diary).await?;
-    let mut passed = Passed { features: played.features, results: played.results, has_twin: false };
-    let Some((year, twin)) = played.year.zip(twin) else { return Ok(passed) };
+    let mut passed = Passed { features: played.features, results: played.results, ..Passed::default() };
+    let Some(year) = played.year else { return Ok(passed) };
+    if let Some(twin) = twin {
+        passed.has_twin = Box::pin(play_twin(site, &year, twin, diary)).await?;
+    }
+    // It comes last, because a twin must find the first year as it was.
+    passed.cases = Box::pin(epilogue::play(site, &year, diary)).await?;
+    if let Some(error) = site.take_server_error() {
+        return Err(Fault::new(Law::NoServerError, error));
+    }
+    Ok(passed)
+}
+
+/// Returns whether the story has such a twin.
+async fn play_twin(site: &mut Site, year: &Year<'_>, twin: Twin, diary: &mut Vec<String>) -> Checked<bool> {
+    let story = year.model.story;
+    let device = site.device();
     match twin {
         Twin::Guise(guise) => {
             let Some((first, retold)) =
                 year.counted.iter().rev().find_map(|counted| Some((counted, guises::retell(counted, guise)?)))
             else {
-                return Ok(passed);
+                return Ok(false);
             };
             diary.push(format!("\nThe same choices once more, in the guise {guise:?}:"));
             let second = play(&retold, site, diary).await?.year.and_then(|year| year.counted.into_iter().next());
             guises::check(guise, &first.accounts, &second.map(|counted| counted.accounts).unwrap_or_default())?;
         }
         Twin::Undisturbed => {
-            let Some(plain) = desk::undisturbed(&year) else { return Ok(passed) };
+            let Some(plain) = desk::undisturbed(year) else { return Ok(false) };
             diary.push("\nThe same once more, without corrections or a practice:".to_owned());
             let second = play(&plain, site, diary).await?.year.unwrap();
-            desk::check_undisturbed(&year, &second)?;
+            desk::check_undisturbed(year, &second)?;
         }
         // The law knows only the server's own alarms.
-        Twin::RolledBack if story.has_partner() => return Ok(passed),
+        Twin::RolledBack if story.has_partner() => return Ok(false),
         Twin::RolledBack => {
             diary.push("\nThe same once more, with a replica that lags:".to_owned());
             let mut own = Site::start(story).await;
@@ -129,13 +145,12 @@ async fn perform_on(site: &mut Site, story: &Story, twin: Option<Twin>, diary: &
             stored::check_after_rollback(outcome)?;
         }
         Twin::Swap => {
-            let Some(swapped) = stranger::swap(&year) else { return Ok(passed) };
-            let first = stranger::view(&device, &year).await?;
+            let Some(swapped) = stranger::swap(year) else { return Ok(false) };
+            let first = stranger::view(&device, year).await?;
             diary.push("\nThe same once more, but two members swap their choices:".to_owned());
             let second = play(&swapped, site, diary).await?.year.unwrap();
             stranger::check(&first, &stranger::view(&device, &second).await?)?;
         }
     }
-    passed.has_twin = true;
-    Ok(passed)
+    Ok(true)
 }

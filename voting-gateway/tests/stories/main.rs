@@ -12,6 +12,7 @@
 mod by_hand;
 mod campaign;
 mod draw;
+mod epilogue;
 mod fault;
 mod laws;
 mod model;
@@ -38,6 +39,7 @@ use std::time::Instant;
 use std::{env, fs, thread};
 
 use crate::campaign::{Troupe, Twin};
+use crate::epilogue::Case;
 use crate::fault::Law;
 use crate::laws::guises::Guise;
 use crate::pairs::Meetings;
@@ -63,6 +65,8 @@ const STACK_BYTES: usize = 64 << 20;
 struct Findings {
     meetings: Meetings,
     twins: BTreeMap<Twin, usize>,
+    /// The number of stories that have come to each case.
+    cases: BTreeMap<Case, usize>,
     /// A line of JSON for each result. `make stories` has the web application turn them into spreadsheets.
     results: String,
     failures: Vec<(u64, Law)>,
@@ -105,12 +109,13 @@ fn random_organisations_get_what_the_guides_promise() {
             thread::Builder::new().stack_size(STACK_BYTES).spawn_scoped(scope, work).unwrap();
         }
     });
-    let Findings { meetings, twins, results, failures, steered, .. } = campaign.findings.into_inner().unwrap();
+    let Findings { meetings, twins, cases, results, failures, steered, .. } = campaign.findings.into_inner().unwrap();
     let (pairs, report) = (meetings.possible(), Path::new(env!("CARGO_TARGET_TMPDIR")).join("story-pairs.csv"));
     fs::write(&report, meetings.table()).unwrap();
     fs::write(report.with_file_name("story-results.jsonl"), results).unwrap();
     let unmet = meetings.unmet();
     println!("{stories} stories, and {steered} for pairs that had not met. Their twins: {twins:?}");
+    println!("The stories that came to each rare case: {cases:?}");
     println!("{} of {} possible pairs have met: {}", pairs.len() - unmet.len(), pairs.len(), report.display());
     assert!(failures.is_empty(), "these seeds failed: {failures:?}");
     if features.is_some() {
@@ -119,6 +124,7 @@ fn random_organisations_get_what_the_guides_promise() {
     if stories >= USUAL_SEEDS.count() {
         assert!(meetings.unused().is_empty(), "no story has used {:?}", meetings.unused());
         assert_eq!(twins.len(), Guise::ALL.len() + 3, "some kind of twin was never played");
+        assert!(Case::USUAL.iter().all(|case| cases.contains_key(case)), "some rare case never came up");
     }
     check_all_have_met(stories, &unmet);
 }
@@ -183,6 +189,9 @@ impl<Seeds: Iterator<Item = u64>> Campaign<Seeds> {
                 findings.meetings.add_story(&passed.features);
                 findings.wanted.note(&passed.features);
                 twin.into_iter().filter(|_| passed.has_twin).for_each(|twin| *findings.twins.entry(twin).or_default() += 1);
+                for case in passed.cases {
+                    *findings.cases.entry(case).or_default() += 1;
+                }
                 for mut result in passed.results {
                     result["seed"] = seed.into();
                     writeln!(findings.results, "{result}").unwrap();

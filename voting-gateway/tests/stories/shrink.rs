@@ -80,6 +80,8 @@ fn simpler(story: &Story) -> Vec<Story> {
     change(&|story| story.desk.adds_singly = false);
     change(&|story| story.desk.allows_striking = false);
     change(&|story| story.desk.has_short_links = false);
+    change(&|story| story.desk.drops_labels = false);
+    change(&|story| story.desk.fills_vacancies = false);
     change(&|story| story.proxies = None);
     change(&|story| story.proxies.iter_mut().for_each(|caps| caps.most_percent = None));
     change(&|story| match &mut story.occasion {

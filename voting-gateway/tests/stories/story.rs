@@ -146,6 +146,10 @@ pub(crate) struct Desk {
     pub(crate) allows_striking: bool,
     /// Whether members come in by short links, as from a membership application.
     pub(crate) has_short_links: bool,
+    /// Whether an earlier version of the draft has candidates with labels.
+    pub(crate) drops_labels: bool,
+    /// Whether by-elections follow the last year.
+    pub(crate) fills_vacancies: bool,
 }
 
 /// An election's ballot, or one vote of a meeting.

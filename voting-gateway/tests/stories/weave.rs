@@ -6,8 +6,9 @@
 //!
 //! Chance would seldom bring a tie, a sitting without its quorum, or a holder who tries to overrule an early ballot in a repeat. So
 //! these are arranged. The further item is made for that: it may be amended, tied, repeated or unopposed. [`desk`] then adds to any
-//! kind of story, and so does [`own_rules`]. Last, [`minds`] makes some votes close.
+//! kind of story, and so does [`own_rules`]. Then [`minds`] makes some votes close, and [`afterthoughts`] comes last.
 
+mod afterthoughts;
 mod desk;
 mod minds;
 mod own_rules;
@@ -33,7 +34,8 @@ const MOST_DEEDS: usize = 1;
 
 /// Returns the story of a seed.
 pub(crate) fn story_of(seed: u64) -> Story {
-    minds::weave(own_rules::weave(without_own_rules(seed), seed), seed)
+    let story = own_rules::weave(without_own_rules(seed), seed);
+    afterthoughts::weave(minds::weave(story, seed), seed)
 }
 
 fn without_own_rules(seed: u64) -> Story {
@@ -420,7 +422,8 @@ fn a_seed_fixes_its_story_and_weaving_only_adds_to_it() {
     let (mut plain, mut eventful) = (0_u32, 0_u32);
     for seed in 0..40 {
         let (drawn, woven) = (draw::story_of(seed), without_own_rules(seed));
-        assert_eq!(minds::weave(own_rules::weave(woven.clone(), seed), seed), story_of(seed));
+        let with_minds = minds::weave(own_rules::weave(woven.clone(), seed), seed);
+        assert_eq!(afterthoughts::weave(with_minds, seed), story_of(seed));
         let mut steps = woven.steps.iter();
         assert!(drawn.steps.iter().all(|step| steps.any(|other| other == step)), "seed {seed} has lost a step");
         assert!(woven.members == drawn.members && woven.agenda.starts_with(&drawn.agenda), "seed {seed} has other rules");

@@ -47,6 +47,7 @@ pub(crate) fn setting(story: &Story) -> Vec<String> {
         (procedure.has_representative, format!("{} is no member, but may hold proxies.", Person(GUEST))),
         (story.desk.adds_singly, "Late voters come from the member list.".to_owned()),
         (story.desk.allows_striking, "Voters may be struck from the roll.".to_owned()),
+        (story.desk.drops_labels, "An earlier version of the draft has candidates with labels.".to_owned()),
         (story.desk.has_short_links, "Members come in by short links.".to_owned()),
     ];
     lines.extend(further.into_iter().filter(|(applies, _)| *applies).map(|(_, words)| words));
@@ -117,6 +118,7 @@ fn describe_own_rules(own: &OwnRules) -> String {
         (own.recounts, "a recount if a winner is passed over"),
         (own.quorum == Some(OwnQuorum::Turnout), "two thirds must vote"),
         (own.quorum == Some(OwnQuorum::YouthTurnout), "two thirds of the youth must vote"),
+        (own.quorum == Some(OwnQuorum::Weight), "67% of the weight must vote"),
         (own.quorum == Some(OwnQuorum::Attendance), "two thirds must attend"),
         (own.needs_youth, "a share of the youth's votes too"),
         (own.needs_both_units, "a share of both heads and weights"),

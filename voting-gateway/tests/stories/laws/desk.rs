@@ -104,6 +104,8 @@ pub(crate) fn check_bundle(bundle: &[u8], home: ElectionId, year: &Year<'_>) -> 
     let questions: Vec<&Question> = rounds.flat_map(|vote| &vote.rules.questions).chain(story.questions()).collect();
     let has_rules = story.desk.allows_striking || questions.iter().any(|question| !question.own.are_none());
     let is_right = match &bundle[..16] {
+        // An earlier version of the draft has had rules.
+        b"voting/bundle/v8" | b"voting/bundle/v9" if story.desk.drops_labels => true,
         b"voting/bundle/v9" => questions.into_iter().any(Question::depends_on_edition),
         b"voting/bundle/v8" => has_rules,
         b"voting/bundle/v7" => needs_it || has_nominations,

@@ -2,8 +2,11 @@
 
 pub(crate) mod ballots;
 pub(crate) mod desk;
+pub(crate) mod exports;
 pub(crate) mod guises;
 pub(crate) mod harmless;
+pub(crate) mod holders;
+pub(crate) mod labels;
 pub(crate) mod outcome;
 pub(crate) mod own_rules;
 pub(crate) mod partner;

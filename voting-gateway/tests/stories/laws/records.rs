@@ -14,7 +14,7 @@ use voting_client::{Client, Result};
 use voting_core::ElectionId;
 use voting_core::verify::Options;
 
-use super::{ballots, desk, outcome, own_rules, proceedings};
+use super::{ballots, desk, labels, outcome, own_rules, proceedings};
 use crate::draw::TITLES;
 use crate::fault::{Checked, Fault, Law, ensure};
 use crate::stage::{Corrected, Counted, Stage, Year};
@@ -93,6 +93,7 @@ async fn check_api_and_verifier(stage: &Stage<'_, '_>, home: ElectionId, rounds:
     ensure!(warnings.is_empty(), AnHonestMeetingGetsNoWarning, "The verifier warns of {warnings:?}.");
     proceedings::check_bundle(&bundle, whole.state(), &stage.year.model)?;
     desk::check_bundle(&bundle, home, &stage.year)?;
+    labels::check(&bundle, &stage.year)?;
     if stage.story.is_meeting() {
         desk::check_corrections(stage, whole.state()).await?;
     }

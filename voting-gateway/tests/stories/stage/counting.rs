@@ -59,6 +59,7 @@ impl Stage<'_, '_> {
             is_announced: false,
         };
         let tallies = laws::result::check(&counted)?;
+        laws::holders::check(&counted)?;
         laws::told::check_turnout(self, &counted, result.total_votes).await?;
         // The check of the spreadsheets knows no own rules.
         if counted.accounts.iter().all(|account| account.rules.is_none()) {

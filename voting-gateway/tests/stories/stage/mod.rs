@@ -17,7 +17,7 @@ use std::time::Duration;
 
 use serde_json::Value;
 use tokio::time::{sleep, timeout};
-use voting_client::api::{DecisionModel, ResultAccount};
+use voting_client::api::{DecisionModel, EarlierLabel, ResultAccount};
 use voting_client::error::VoteError;
 use voting_client::{Client, Error, Office, Voter};
 use voting_core::{Ballot, Digest, ElectionId, SigningKey};
@@ -72,6 +72,9 @@ pub(crate) struct Year<'a> {
     links: BTreeMap<(ElectionId, String), String>,
     /// The election or meeting that has called for nominations.
     pub(crate) nominated_in: Option<ElectionId>,
+    /// The labels of which the organiser was told before the announcement, and a vote that had left the agenda by then.
+    pub(crate) earlier_labels: Vec<EarlierLabel>,
+    pub(crate) removed_vote: Option<ElectionId>,
     pub(crate) corrections: Vec<Corrected>,
     /// A replacement before its announcement, and after it. It then has the earlier election's place among the homes.
     draft: Option<ElectionId>,
@@ -217,6 +220,8 @@ impl<'a> Year<'a> {
             guest: None,
             links: BTreeMap::new(),
             nominated_in: None,
+            earlier_labels: Vec::new(),
+            removed_vote: None,
             corrections: Vec::new(),
             draft: None,
             replacement: None,

@@ -2,25 +2,27 @@
 
 use std::time::Duration;
 
+use serde_json::Value;
 use voting_client::api::full::{NewContest, NewElection, NewMeeting, NewVote};
 use voting_client::api::{
-    Fraction, MajorityComparison, MeetingRules, NewRepresentative, NewSealing, NewTrustee, ProxyRulesModel, QuorumRule, RollSource,
-    RulesDocument, SecrecyRule, TieRule, VoteTime,
+    Fraction, MajorityComparison, MeetingRules, NewRepresentative, NewSealing, NewTrustee, ProxyRulesModel, QuorumBase, QuorumRule,
+    RollSource, RulesDocument, SecrecyRule, TieRule, VoteTime,
 };
 use voting_client::office::{Election, MemberImport, VoterList};
 use voting_client::system::random_key;
 use voting_client::{Draft, Trustee};
+use voting_core::count::bylaws::Bylaws;
 use voting_core::election::{Phase, RevoteRule, SERVER_TRUSTEE, Timing};
 use voting_core::seams::Clock as _;
-use voting_core::{Contest, ElectionId};
+use voting_core::{Contest, CountMethodId, ElectionId};
 
 use super::{Attempt, Stage, Year, until};
 use crate::fault::{Fault, Law};
 use crate::site::PERIOD;
-use crate::story::own_rules::YOUTH;
+use crate::story::own_rules::{OwnQuorum, OwnRules, TieChain, YOUTH};
 use crate::story::{
-    Audience, GUEST, Item, Occasion, PLACE, Procedure, Question, Quorum, REOPEN, Secrecy, Story, TOP_SCORE, Who, address_of,
-    decimal, label_of,
+    Audience, CANDIDATES, GUEST, Item, Occasion, PLACE, Procedure, Question, Quorum, REOPEN, Secrecy, Story, TOP_SCORE, Who,
+    address_of, decimal, label_of,
 };
 
 pub(super) const TITLE: &str = "Annual vote";
@@ -53,11 +55,58 @@ impl Stage<'_, '_> {
         if story.procedure.has_representative {
             self.year.guest = Some(meeting.add_representative(&NewRepresentative::new(story.name_of(GUEST), None)).await?.label);
         }
+        if story.desk.drops_labels && last_year.is_none() {
+            Box::pin(self.drop_labels(sealing.clone())).await?;
+        }
         if let Some(item) = self.year.model.nominated {
             Box::pin(self.hold_nominations(item)).await?;
             Box::pin(self.label_nominee(item, sealing)).await?;
         }
+        self.year.earlier_labels = self.office.election(home).check_announcement().await?.earlier_labels;
         self.publish_with_ceremony(home).await
+    }
+
+    /// Saves a question whose candidates have labels, and takes it back. A meeting replaces its first vote, or removes a further one.
+    async fn drop_labels(&mut self, sealing: Option<NewSealing>) -> Attempt {
+        let story = self.story;
+        let home = self.year.home();
+        let own = OwnRules { has_maximum: true, ties: Some(TieChain::EldestThenPerson), ..OwnRules::default() };
+        let options = CANDIDATES.to_vec();
+        let question = Question { method: CountMethodId::Approval, options, own, ..Question::plain_motion("Steward") };
+        let labelled = vec![new_contest(&question)];
+        if !story.is_meeting() {
+            let before = self.office.election(home).show().await?.election.full;
+            let mut new = new_election(story, sealing);
+            new.start_date = before.start_date;
+            new.end_date = before.end_date;
+            let mut contests = new.contests.take().unwrap();
+            self.prepare_to_replace(&mut contests);
+            for version in [labelled, contests] {
+                new.contests = Some(version);
+                self.office.client().put::<Value>(&format!("/elections/{home}"), &new).await?;
+            }
+            return Ok(());
+        }
+        let meeting = self.office.meeting(home);
+        let mut vote = new_vote(story, &story.agenda[0], VoteTime::Later);
+        self.prepare_to_replace(&mut vote.contests);
+        let mut earlier = vote.clone();
+        earlier.contests = labelled;
+        if let Some(id) = self.year.ids[0].filter(|_| story.pick("labels", 2) == 0) {
+            meeting.vote(id).replace_full(earlier).await?;
+            meeting.vote(id).replace_full(vote).await?;
+        } else {
+            let removed = meeting.ask(earlier).await?.id();
+            self.office.election(removed).delete().await?;
+            self.year.removed_vote = Some(removed);
+        }
+        Ok(())
+    }
+
+    /// Rules are removed only by a request that says so.
+    fn prepare_to_replace(&self, contests: &mut [NewContest]) {
+        self.await_nominee(0, contests);
+        contests[0].rules.get_or_insert_with(|| RulesDocument::from(&Bylaws::default()));
     }
 
     async fn create(&self, sealing: Option<NewSealing>, last_year: Option<&Year<'_>>) -> Attempt<ElectionId> {
@@ -202,6 +251,10 @@ fn new_contest(question: &Question) -> NewContest {
     (new.motion, new.by_head) = (question.is_motion().then_some(true), question.is_by_head.then_some(true));
     (new.required_majority, new.quorum_percent) =
         (question.majority.map(Into::into), Some(question.quorum).filter(|percent| *percent > 0));
+    if question.own.quorum == Some(OwnQuorum::Weight) {
+        new.quorum_percent = Some(OwnQuorum::PERCENT_OF_WEIGHT);
+        new.quorum_of = Some(QuorumBase::Weight);
+    }
     new.text = (!question.text.is_empty()).then(|| question.text.to_owned());
     new.ties = Some(if question.ties_fail || question.is_motion() { TieRule::Fail } else { TieRule::Lot });
     new.reopen = question.options.iter().position(|option| *option == REOPEN).map(|option| option as u16);

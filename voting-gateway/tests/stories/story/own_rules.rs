@@ -18,7 +18,7 @@ pub(crate) const OTHER_SEATS: Name = "short term";
 /// What a voter gives their first and their second choice, if a ballot has a total.
 pub(super) const POINTS: [u16; 2] = [3, 1];
 /// The region that a minimum is for.
-const SOUTH: &str = "South";
+pub(crate) const SOUTH: &str = "South";
 /// The employer, the region and the year of birth of each of the [`CANDIDATES`]. The two eldest are as old as each other.
 const PROFILES: [[&str; 3]; 4] =
     [["Acme", "North", "1960"], ["Acme", SOUTH, "1970"], ["Zenith", "North", "1960"], ["Zenith", SOUTH, "1980"]];
@@ -69,6 +69,12 @@ pub(crate) enum OwnQuorum {
     /// The same, among the youth alone.
     YouthTurnout,
     Attendance,
+    /// The voters' weight, although the question counts heads. It is asked for as a plain quorum, so it is a whole percentage.
+    Weight,
+}
+
+impl OwnQuorum {
+    pub(crate) const PERCENT_OF_WEIGHT: u8 = 67;
 }
 
 /// How voters choose among the people on lists.
@@ -240,7 +246,7 @@ impl Question {
 
     fn conditions(&self) -> Vec<Condition> {
         let (own, mut conditions) = (&self.own, Vec::new());
-        if let Some(quorum) = own.quorum {
+        if let Some(quorum) = own.quorum.filter(|quorum| *quorum != OwnQuorum::Weight) {
             let measure = if quorum == OwnQuorum::Attendance { Measure::Attendance } else { Measure::Turnout };
             let mut condition = Condition::new(measure, Bar::share(Comparison::AtLeast, 2, 3));
             condition.among = (quorum == OwnQuorum::YouthTurnout).then(|| YOUTH.to_owned());
@@ -310,8 +316,12 @@ fn fit_conditions(question: &mut Question, story: &Story, item: &Item) {
     own.quorum = own.quorum.map(|quorum| match quorum {
         OwnQuorum::YouthTurnout if !may_name_youth => OwnQuorum::Turnout,
         OwnQuorum::Attendance if !story.is_meeting() => OwnQuorum::Turnout,
+        OwnQuorum::Weight if !question.is_by_head => OwnQuorum::Turnout,
         possible => possible,
     });
+    if own.quorum == Some(OwnQuorum::Weight) {
+        question.quorum = 0;
+    }
 }
 
 fn fit_open_lists(question: &mut Question) {

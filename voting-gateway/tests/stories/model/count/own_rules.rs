@@ -55,7 +55,7 @@ impl Model<'_> {
         ballots.filter_map(|(who, answers)| Some((who, answers[place].clone()?))).collect()
     }
 
-    pub(super) fn has_own_quorum(&self, vote: &Vote, place: usize) -> bool {
+    pub(crate) fn has_own_quorum(&self, vote: &Vote, place: usize) -> bool {
         let question = &vote.rules.questions[place];
         let took_part: Vec<Who> = match question.own.quorum {
             Some(OwnQuorum::Attendance) => vote.attending.iter().copied().collect(),
@@ -69,6 +69,11 @@ impl Model<'_> {
         let Some(quorum) = question.own.quorum else { return true };
         let counts =
             |who: Who| self.may_answer(question, who) && (quorum != OwnQuorum::YouthTurnout || self.story.members[who].is_youth);
+        if quorum == OwnQuorum::Weight {
+            let took_part = self.weight_of(members.iter().copied().filter(|who| counts(*who)));
+            let all = self.weight_of(roll.iter().copied().filter(|who| counts(*who)));
+            return 100 * took_part >= u64::from(OwnQuorum::PERCENT_OF_WEIGHT) * all;
+        }
         3 * members.iter().filter(|who| counts(**who)).count() >= 2 * roll.iter().filter(|who| counts(**who)).count()
     }
 
