@@ -19,6 +19,7 @@ import { HeldResult } from '../HeldResult';
 import { OwnQuorum } from '../OwnQuorum';
 import { isOutstanding, latestOutcome, listedItems } from '../scene';
 import { needsSubtitles } from '../titles';
+import { useWithdrawals } from '../useWithdrawals';
 import { VoteResult } from '../VoteResult';
 import { Change, Debate, Decided, StillDebated, Wording } from './Debate';
 
@@ -173,10 +174,11 @@ function Counting({ meeting, vote: { id, waiting_for: wait } }: VoteProps) {
 
 function Questions({ vote, amendment }: { vote: MeetingVote; amendment: Amendment | undefined }) {
   const { data } = useQuery({ ...electionQuery(vote.id), refetchInterval: ({ state }) => (state.data ? false : RETRY_MS) });
-  if (!data) return null;
-  return currentContests(data).map((contest, place) => (
+  const election = useWithdrawals(data, vote);
+  if (!election) return null;
+  return currentContests(election).map((contest, place) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: a contest is identified by its place.
-    <Question key={place} contest={contest} isNamed={needsSubtitles(data)} amendment={amendment} />
+    <Question key={place} contest={contest} isNamed={needsSubtitles(election)} amendment={amendment} />
   ));
 }
 
