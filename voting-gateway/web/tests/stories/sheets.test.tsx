@@ -108,6 +108,7 @@ function verdictOf(account: Account): string {
 
 function outcomeOf({ mark, seats }: OptionAccount, { kind }: Account): string {
   if (mark === 'vacant') return `${counted(seats, 'seat')} vacant`;
+  if (mark === 'withdrawn') return 'Withdrawn';
   if (mark !== 'won') return '';
   if (kind === 'lists') return counted(seats, 'seat');
   return kind === 'candidates' ? 'Elected' : 'Won';

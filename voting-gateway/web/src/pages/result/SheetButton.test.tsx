@@ -19,6 +19,19 @@ it('says who has withdrawn from a closed list', async () => {
   expect(red).toContain(',Al: “Has moved”,');
 });
 
+it('says that a candidate has withdrawn, whose votes would look like a tie', async () => {
+  const election = { id: 'e', title: 'Council', contests: [{}] } as never;
+  const account = accountOf([
+    { name: 'Ada', votes: 2, mark: 'won', seats: 1 },
+    { name: 'Cy', votes: 2, mark: 'withdrawn' },
+  ]);
+  await show(<SheetButton election={election} accounts={[account]} contests={[]} />, ['result']);
+  fireEvent.click(await screen.findByRole('button'));
+  const [headings = '', ...rows] = ((await downloads.pop()?.text()) ?? '').split('\r\n');
+  const column = headings.split(',').indexOf('Outcome');
+  expect(rows.slice(0, 2).map((row) => row.split(',')[column])).toEqual(['Elected', 'Withdrawn']);
+});
+
 it('gives the outcome after a casting vote, and marks whom it has elected', async () => {
   const corrections = [{ place: 'option', question: 0, option: 1, corrected: 'Rob' }] as never;
   const election = { id: 'e', title: 'Council', withdrawals: [], contests: [{}], corrections } as never;

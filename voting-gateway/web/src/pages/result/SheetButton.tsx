@@ -31,6 +31,7 @@ export function SheetButton({ election, accounts, counted = accounts, outcomes, 
   const locale = useLocale();
   const t = useTranslations('result');
   const aboutElection = useTranslations('election');
+  const aboutVote = useTranslations('vote');
   const region = useRegion();
   const termsOf = useTerms();
   const describe = useSentence();
@@ -103,6 +104,7 @@ export function SheetButton({ election, accounts, counted = accounts, outcomes, 
       blank: t('blank'),
       abstentions: t('abstentions'),
       invalid: t('invalid'),
+      withdrawn: aboutVote('withdrawn'),
       won: (seats: number, kind: Account['kind']) =>
         kind === 'lists' ? t('seatsWon', { count: seats }) : t(kind === 'candidates' ? 'elected' : 'won'),
       vacant: (seats: number) => t('vacant', { count: seats }),

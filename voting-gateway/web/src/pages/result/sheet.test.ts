@@ -6,7 +6,7 @@ import { cell, sheetOf } from './sheet';
 import { accountOf } from './testing';
 
 const figures = { votes: 'Votes', 'no-votes': 'No', 'first-preferences': 'First preferences', 'final-round': 'Final count', points: 'Points', victories: 'Wins' };
-const WORDS = { question: 'Question', option: 'Option', figures, share: 'Share', outcome: 'Outcome', blank: 'Blank', abstentions: 'Abstentions', invalid: 'Invalid', won: () => 'Elected', vacant: () => 'Vacant', standing: ({ seat = '' }) => seat };
+const WORDS = { question: 'Question', option: 'Option', figures, share: 'Share', outcome: 'Outcome', blank: 'Blank', abstentions: 'Abstentions', invalid: 'Invalid', withdrawn: 'Withdrawn', won: () => 'Elected', vacant: () => 'Vacant', standing: ({ seat = '' }) => seat };
 const account = accountOf([{ name: '=HYPERLINK("x")', votes: 5, share: '62.5', mark: 'won', seats: 1 }, { name: 'Ann; Lee', votes: 3 }], { title: 'Who, or what?', blank: 2 });
 
 it('keeps text text, whatever a spreadsheet makes of it', () => {

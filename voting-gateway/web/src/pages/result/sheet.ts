@@ -17,6 +17,7 @@ interface SheetWords {
   blank: string;
   abstentions: string;
   invalid: string;
+  withdrawn: string;
   /** Returns the label of a winner. */
   won: (seats: number, kind: Account['kind']) => string;
   /** Returns the label of re-open nominations or none of the above, if it won. */
@@ -69,7 +70,7 @@ function rowsOf(account: Account, columns: readonly Figure[], words: SheetWords,
   const rows = options.map((option) => {
     const { name, votes, share, mark, seats, against, list } = option;
     const won = mark === 'won' ? words.won(seats, verdict === 'answered' ? 'answers' : kind) : mark === 'vacant' ? words.vacant(seats) : '';
-    const outcome = [won, words.standing(option)].filter(Boolean).join(' · ');
+    const outcome = [won, mark === 'withdrawn' && words.withdrawn, words.standing(option)].filter(Boolean).join(' · ');
     return [list === undefined ? name : `${name} (${list})`, ...write(votes, finalFigureOf(account, option), against), share ? `${share.replace('.', decimal)} %` : '', outcome];
   });
   rows.push([kind === 'motion' ? words.abstentions : words.blank, ...write(blank), '', '']);
