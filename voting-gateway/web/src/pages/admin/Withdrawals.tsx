@@ -47,10 +47,14 @@ function candidatesOf(election: Election): { value: string; label: string; isLis
 const effectOf = ({ contests }: Election, contest: number, option: number): 'leadsTo' | 'leavesList' =>
   option < (contests[contest]?.options.length ?? 0) ? 'leadsTo' : 'leavesList';
 
+export function useWaitingWithdrawals(id: string): WithdrawalRequest[] {
+  const { data } = useQuery(withdrawalsQuery(id));
+  return data?.requests.filter(({ state }) => state === 'asked' || state === 'agreed') ?? [];
+}
+
 /** The requests that wait for an answer. */
 export function WithdrawalRequests({ election }: { election: Election }) {
-  const { data } = useQuery(withdrawalsQuery(election.id));
-  const waiting = data?.requests.filter(({ state }) => state === 'asked' || state === 'agreed') ?? [];
+  const waiting = useWaitingWithdrawals(election.id);
   return waiting.map((request) => <PendingRequest key={request.number} election={election} request={request} />);
 }
 

@@ -22,7 +22,7 @@ import { AdminProblem } from '../AdminProblem';
 import { DecisionDialog } from '../decisions';
 import { Fold } from '../fields';
 import { ShortfallNotice, useShortfall } from '../Shortfall';
-import { WithdrawalRequests } from '../Withdrawals';
+import { useWaitingWithdrawals, WithdrawalRequests } from '../Withdrawals';
 import { isFinished } from './agenda';
 import { CancelVote } from './Cancel';
 import { Repeat } from './Repeat';
@@ -128,7 +128,10 @@ function Close({ id, vote, election }: { id: string; vote: MeetingVote; election
   const missing = vote.phase === 'open' ? Math.max(0, (vote.entitled?.voters ?? 0) - vote.voted) : 0;
   const shortfall = useShortfall(election, vote.voted);
   const isRefused = shortfall?.outcome === 'refused';
-  const mustAsk = missing > 0 || isRefused || shortfall?.outcome === 'uncountable' || shortfall?.outcome === 'alarm';
+  const isShort = isRefused || shortfall?.outcome === 'uncountable' || shortfall?.outcome === 'alarm';
+  // Closing counts the vote too, so it is the last moment for a withdrawal.
+  const requests = useWaitingWithdrawals(vote.id);
+  const mustAsk = missing > 0 || isShort || requests.length > 0;
   return (
     <>
       <Button variant="primary" large busy={closing.isPending} onClick={() => (mustAsk ? setIsAsking(true) : closing.mutate())}>
@@ -146,6 +149,11 @@ function Close({ id, vote, election }: { id: string; vote: MeetingVote; election
         >
           {!isRefused && <p>{t('closeBody', { count: missing })}</p>}
           {shortfall && <ShortfallNotice {...shortfall} />}
+          {requests.map(({ number, name }) => (
+            <Notice key={number} tone="warning" title={t('unanswered', { name })}>
+              <p>{t('unansweredBody', { name })}</p>
+            </Notice>
+          ))}
         </Confirm>
       )}
     </>
