@@ -71,5 +71,5 @@ export function Advance({ meeting, step }: { meeting: Meeting; step: keyof typeo
 
 function LabelsOfEarlierVotes({ meeting }: { meeting: Meeting }): ReactNode {
   const labels = useAnnouncementCheck(meeting, meeting.roll.voters).data?.earlier_labels ?? [];
-  return <EarlierLabels labels={labels} copyAt={`/app/admin/meetings/${meeting.id}/copy`} />;
+  return <EarlierLabels labels={labels} copyAt={`/app/admin/meetings/${meeting.id}/copy`} isMeeting />;
 }

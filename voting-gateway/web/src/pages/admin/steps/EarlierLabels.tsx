@@ -7,8 +7,15 @@ import { formatList } from '../../../ui/format';
 import { useRegion } from '../../../ui/hooks';
 import { Notice } from '../../../ui/Notice';
 
-/** `copyAt` is the page that copies the draft. */
-export function EarlierLabels({ labels, copyAt }: { labels: Schemas['EarlierLabel'][]; copyAt: string }): ReactNode {
+interface EarlierLabelsProps {
+  labels: Schemas['EarlierLabel'][];
+  /** The page that copies the draft. */
+  copyAt: string;
+  /** The copy of a meeting keeps its roll. */
+  isMeeting?: boolean;
+}
+
+export function EarlierLabels({ labels, copyAt, isMeeting }: EarlierLabelsProps): ReactNode {
   const t = useTranslations('admin.check.earlier');
   const region = useRegion();
   if (labels.length === 0) return null;
@@ -20,7 +27,7 @@ export function EarlierLabels({ labels, copyAt }: { labels: Schemas['EarlierLabe
           <li key={label}>{t('label', { label, names: formatList(names, region) })}</li>
         ))}
       </ul>
-      <p>{t('remedy')}</p>
+      <p>{t(isMeeting ? 'meetingRemedy' : 'remedy')}</p>
       <ButtonLink to={copyAt}>{t('copy')}</ButtonLink>
     </Notice>
   );

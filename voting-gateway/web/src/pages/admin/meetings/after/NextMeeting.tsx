@@ -2,6 +2,7 @@
 import { useMutation, useQuery } from '@tanstack/react-query';
 import { type FormEvent, useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { isDraft } from 'voting-sdk/api/phases';
 import { useLocation } from 'wouter';
 import { Button } from '../../../../ui/Button';
 import { Field } from '../../../../ui/Field';
@@ -34,7 +35,8 @@ const aYearLater = (title: string): string =>
 function Form({ earlier }: { earlier: Meeting }) {
   const t = useTranslations('chair');
   const [, navigate] = useLocation();
-  const [title, setTitle] = useState(aYearLater(earlier.title));
+  // The copy of a draft takes its place, so it is the same year's meeting.
+  const [title, setTitle] = useState(isDraft(earlier.phase) ? earlier.title : aYearLater(earlier.title));
   // After a move, `place` is that of the last sitting. The server knows the announced one, and takes it if none is given.
   const hasMoved = earlier.adjournments?.some(({ place }) => place !== undefined);
   const offered = { place: hasMoved ? undefined : earlier.place };
