@@ -1,5 +1,5 @@
 import { screen } from '@testing-library/dom';
-import { it } from 'vitest';
+import { expect, it } from 'vitest';
 import { problemOf } from 'voting-sdk/api/problem';
 import { show } from '../../ruled/testing';
 import { Outlook, VotersProblem } from './Outlook';
@@ -9,6 +9,14 @@ it('words the faulty lines of a quick vote’s list in German', async () => {
   const refusal = problemOf(new Response(null, { status: 422 }), { code: 'invalid_voters', errors });
   await show(<VotersProblem error={refusal} onRetry={() => undefined} />, ['admin', 'desk'], 'de');
   await screen.findByText('„ada@“ ist keine E-Mail-Adresse.');
+});
+
+it('asks to correct a list that cannot be read, and not to send it again', async () => {
+  const refusal = problemOf(new Response(null, { status: 422 }), { code: 'invalid_voters', detail: 'line 1 has a comma' });
+  await show(<VotersProblem error={refusal} onRetry={() => undefined} />, ['admin', 'desk']);
+  await screen.findByText('The list needs correcting');
+  screen.getByText('line 1 has a comma');
+  expect(screen.queryByRole('button')).toBeNull();
 });
 
 it('words the notes on a quick vote’s list in German', async () => {

@@ -4,6 +4,7 @@ import { useTranslations } from 'use-intl';
 import { problemFrom } from 'voting-sdk/api/problem';
 import { Notice } from '../../../ui/Notice';
 import { AdminProblem } from '../AdminProblem';
+import { Translated } from '../Differences';
 import { FindingText } from '../list/Findings';
 import { ProblemText } from '../list/ProblemText';
 import type { Finding } from '../list/upload';
@@ -43,12 +44,17 @@ export function Outlook({ preview }: { preview: Preview }): ReactNode {
 
 export function VotersProblem({ error, onRetry }: { error: unknown; onRetry: () => void }): ReactNode {
   const t = useTranslations('desk.poll');
-  const { code, lines } = problemFrom(error);
+  const { code, lines, detail, translations } = problemFrom(error);
   if (code === 'roll_below_min_ballots') return <Notice tone="danger" title={t('tooFewForPartner')} />;
-  if (lines.length === 0) return <AdminProblem error={error} onRetry={onRetry} />;
+  if (code !== 'invalid_voters' && lines.length === 0) return <AdminProblem error={error} onRetry={onRetry} />;
   return (
     <Notice tone="danger" title={t('invalid')}>
       <p>{t('invalidBody')}</p>
+      {lines.length === 0 && (
+        <p>
+          <Translated message={detail} translations={translations} />
+        </p>
+      )}
       {lines.slice(0, LISTED_MAX).map((problem) => (
         <p key={`${problem.line} ${problem.message}`}>
           {t('line', { line: problem.line })} <ProblemText problem={problem} />
