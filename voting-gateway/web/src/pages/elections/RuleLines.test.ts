@@ -71,7 +71,7 @@ it.each(METHODS)('says whom an order for ties picks in %s', (method) => {
   const words = excludes
     ? 'In a tie for last place, whoever is listed first is excluded.'
     : 'A tie goes to whoever is listed first.';
-  expect(linesOf(contestOf('a b', { method, tie_order: ['a', 'b'] }))).toContain(`${words} The order was drawn in advance.`);
+  expect(linesOf(contestOf('a b', { method, tie_order: ['a', 'b'] }))).toContain(`${words} The order was fixed in advance.`);
 });
 
 it('names the order for ties if each voter sees another', () => {
