@@ -285,3 +285,57 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn a_second_row_of_headings_is_no_ballot_and_its_columns_keep_their_votes() {
+    let ballots = "|101,9,Ada,,|102,9,,Bob,|103,9,,Bob,|104,9,,,Cyd";
+    let head = "Respondent ID,Collector ID,Who should be chair?,,";
+    assert_has(&plain("", &format!("{head}|,,Ada,Bob,Cyd{ballots}")).unwrap_err(), "second row of headings");
+    assert_has(&plain("", "Respondent ID,Chair?|,Response|101,Ada|102,Bob|103,Bob").unwrap_err(), "second row of headings");
+    let text = format!("{head}{ballots}");
+    assert_has(&plain("", &text).unwrap_err(), "have no heading, but seem to have votes");
+    assert_eq!(outcome(counter(""), &text, &in_columns(&["3", "4", "5"])).unwrap().0, "Bob");
+    // A paper ballot has no address, and remarks need no heading.
+    assert_eq!(plain("", "Email,Vote,|,Bob,on paper|a@x.org,Bob,|b@x.org,Ada,").unwrap().0, "Bob");
+    assert_eq!(plain("", "Voter,Chair?,|1,Bob,by post|2,,blank|3,,blank|4,Bob,|5,Ada,").unwrap().0, "Bob");
+}
+
+#[test]
+fn the_tables_of_several_offices_are_not_one_vote() {
+    let refusal = plain("", "President,Votes|Ada,50|Bob,40|,|Treasurer,Votes|Cyd,60|Dan,30").unwrap_err();
+    assert_has(&refusal, "line 5: field 2: `Votes` is not a number");
+    let text = "Candidate,Votes|Ada,50|Bob,40|,|Candidate,Votes|Cyd,60|Dan,30";
+    assert_has(&plain("", text).unwrap_err(), "the tables have different candidates");
+    let listed = ReadOptions { candidates: names(&["Ada", "Bob", "Cyd", "Dan"]), ..ReadOptions::default() };
+    assert_eq!(outcome(counter(""), text, &listed).unwrap().0, "Cyd");
+    assert_has(&plain("", &text.replace("|,|", "|")).unwrap().1, "the tables have different candidates");
+    assert_eq!(plain("", "Candidate,Votes|Ada,50|Bob,40|,|Candidate,Votes|Ada,5|Bob,30").unwrap().0, "Bob");
+}
+
+#[test]
+fn rows_and_names_that_may_not_be_what_they_seem_get_a_note() {
+    for (text, note) in [
+        ("Candidate,Votes|Ada,50|Bob,45|Membership,210", "`Membership` is counted as a name"),
+        ("Candidate,Votes|Ada,40|Bob,50|,|Year,2027", "`Year` is counted as a name"),
+        ("Partij;Stemmen|Rood;1204|Blauw;880|Blanco;12|Kiesdeler;728", "`Kiesdeler` is counted as a name"),
+        ("Voter,Vote|1,Ada|2,Bob|3,Bob|,|Ada,1|Bob,2", "`Ada` is no number like those above it"),
+        ("Candidate,Votes,Status|Ada,50,Withdrawn|Bob,45,", "line 2: the remark `Withdrawn` has no effect"),
+        ("Ballot,Choice,Remarks|1,Ada,|2,Ada,spoilt - signed|3,Bob,", "line 3: the remark `spoilt - signed` has no effect"),
+        ("Voter,Vote|1,Ada Lark|2,Ada Lark|3,Bob Moor|4,Moor", "`Bob Moor` and `Moor` are counted as different"),
+        ("Candidate,Votes|Ada,40|Bob (hall),30|Bob (postal),25", "`Bob (hall)` and `Bob (postal)` are counted as different"),
+    ] {
+        assert_has(&plain("", text).unwrap().1, note);
+    }
+    assert_eq!(plain("", "Candidate,Votes|Ada,50|Bob,45|Total,95").unwrap().1.lines().count(), 1);
+}
+
+#[test]
+fn the_votes_for_a_list_alone_are_no_person() {
+    let rules = "method = 'dhondt'\nseats = 2";
+    let text = "Party,Candidate,Votes|Red,List votes,300|Red,Ada,50|Red,Bob,40|Blue,List votes,100|Blue,Dan,80|Blue,Eve,70";
+    let (elected, notes) = plain(rules, text).unwrap();
+    assert_eq!(elected, "Blue; Red");
+    assert_has(&notes, "`List votes` would be counted as a person");
+    let refusal = plain(&format!("{rules}\n[lists]\norder = 'votes'"), text).unwrap_err();
+    assert_has(&refusal, "`List votes` would be counted as a person");
+}

@@ -26,6 +26,8 @@ pub(super) struct Names {
     is_fixed: bool,
     /// Number of listed candidates. They keep their order; the others follow, sorted by name.
     first: usize,
+    /// Whether each voter may have written the names in their own way.
+    pub(super) are_from_voters: bool,
     by_spelling: HashMap<Box<str>, Spelling>,
     by_key: HashMap<String, u16>,
 }
@@ -53,7 +55,8 @@ pub(super) struct Candidates {
 impl Names {
     /// Accepts only the `listed` candidates, or any name if the list is empty.
     pub(super) fn new(listed: &[String]) -> Result<Self, ReadError> {
-        let mut names = Self { is_fixed: false, first: 0, by_spelling: HashMap::new(), by_key: HashMap::new() };
+        let mut names =
+            Self { is_fixed: false, first: 0, are_from_voters: false, by_spelling: HashMap::new(), by_key: HashMap::new() };
         for name in listed {
             let before = names.by_key.len();
             names.place(name, 0, 0)?;
@@ -206,7 +209,23 @@ impl Names {
                 None => Note::with_advice(format_args!("{one} and {other} are nearly the same name"), &Advice::MergeNames),
             })
         });
-        alike.take(MAX_NOTES).collect()
+        let mut notes: Vec<Note> = alike.take(MAX_NOTES).collect();
+        for (at, ((one, says), first)) in keys.iter().enumerate() {
+            for ((other, also), second) in keys.iter().skip(at + 1) {
+                if notes.len() < MAX_NOTES
+                    && says.is_none()
+                    && also.is_none()
+                    && (differ_by_remark(one, other) || (self.are_from_voters && (extends(one, other) || extends(other, one))))
+                    && let Some(one) = display_names.get(usize::from(*first))
+                    && let Some(other) = display_names.get(usize::from(*second))
+                    && one.line + other.line > 0
+                {
+                    let (one, other) = (&one.name, &other.name);
+                    notes.push(Note(format!("`{one}` and `{other}` are counted as different candidates; check that they are")));
+                }
+            }
+        }
+        notes
     }
 }
 
@@ -230,6 +249,18 @@ fn without_markup(key: &str) -> String {
     parts.for_each(|part| bare.push_str(part.split_once('>').map_or(part, |(_, text)| text)));
     let bare = bare.replace("&nbsp;", " ").replace("&nbsp", " ").replace("&amp;", "&").replace(['*', '_', '`', '~'], "");
     if bare.trim().is_empty() { key.to_owned() } else { tidied(&bare).into_owned() }
+}
+
+/// Whether a key has words before or after another: `bob moor` and `moor`.
+fn extends(long: &str, short: &str) -> bool {
+    long.strip_prefix(short).is_some_and(|rest| rest.starts_with(' '))
+        || long.strip_suffix(short).is_some_and(|rest| rest.ends_with(' '))
+}
+
+/// Whether two keys agree up to a remark in parentheses, which the later in order has: `ada` and `ada (postal)`.
+fn differ_by_remark(earlier: &str, later: &str) -> bool {
+    let Some(stem) = later.strip_suffix(')').and_then(|text| text.split('(').next()) else { return false };
+    earlier.split('(').next().is_some_and(|other| other.trim_end() == stem.trim_end())
 }
 
 /// Whether two keys differ by one substituted, missing or transposed letter.

@@ -73,8 +73,8 @@ impl Groups {
         *sum = sum.saturating_add(votes);
     }
 
-    /// Returns the error for the column, if its groups look like contests.
-    pub(super) fn refusal(&self, heading: &str) -> Option<ReadError> {
+    /// Whether the groups look like contests.
+    pub(super) fn are_contests(&self) -> bool {
         let contested = self.rival_in.values().filter(|rival| rival.is_empty()).count();
         // An office may have a single candidate, but then the rows are in blocks. Those of an occupation or a town are scattered.
         let are_contests = contested == self.rival_in.len() || (contested > 0 && self.runs == self.rival_in.len());
@@ -88,7 +88,12 @@ impl Groups {
                 in_one += u128::from(*votes);
             }
         }
-        if !are_contests || in_one <= in_several {
+        self.rival_in.len() > 1 && are_contests && in_one > in_several
+    }
+
+    /// Returns the error for the column, if its groups look like contests.
+    pub(super) fn refusal(&self, heading: &str) -> Option<ReadError> {
+        if !self.are_contests() {
             return None;
         }
         let consequence = "with different candidates; give separate votes a file each, or confirm that this is one vote";

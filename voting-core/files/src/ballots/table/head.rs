@@ -174,7 +174,10 @@ impl<'a> Top<'a> {
             // `No` and `N` are headings only above numbers.
             let is_answer = side(cell).is_some() && !below().any(|other| whole(other.cell(column)).is_some());
             let is_vote = is_answer || (are_ranks_votes && is_rank(cell));
-            !cell.is_empty() && is_typical && !is_vote && !self.recurs(row, column)
+            // `Votes` above a number is a heading, even if a second table repeats it.
+            let heads_totals =
+                || Heading::of(cell) == Heading::Weight && below().next().is_some_and(|next| whole(next.cell(column)).is_some());
+            !cell.is_empty() && is_typical && !is_vote && (!self.recurs(row, column) || heads_totals())
         };
         let shares_numbers =
             |other: &Row| row.cells().zip(other.cells()).any(|(one, other)| whole(one).and(whole(other)).is_some());

@@ -92,6 +92,7 @@ fn read_by(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions, meanin
     results::skip_absent_voters(sheet, plan, options, &mut account)?;
     let survey = Survey::of(sheet, plan, options, &mut account)?;
     states::note(sheet, plan, &mut account)?;
+    states::note_remarks(sheet, plan, &mut account)?;
     let duplicates = vec![HashMap::new(); plan.voters.len()];
     let mut ballots = Rows { sheet, plan, survey: &survey, account: &mut account, duplicates };
     let mut file = match &plan.layout {
@@ -149,6 +150,9 @@ impl Rows<'_, '_, '_> {
         }
         let may_weigh_voters = doubtful_weights;
         let mut weightless = 0_u64;
+        // The column of ids, until one is a word. Below numbered ballots, such a row may be the teller's own tally.
+        let mut ids = plan.voters.first().copied().filter(|_| plan.weight.is_none());
+        let mut has_numbered = false;
         sheet.rows(&mut |row| {
             if row.line <= plan.head_line || account.is_skipped(row.line) {
                 return Ok(true);
@@ -166,6 +170,21 @@ impl Rows<'_, '_, '_> {
                 {
                     duplicates.entry(voter.into_owned()).or_default().push(row.line);
                 }
+            }
+            if let Some(column) = ids {
+                let id = row.cell(column);
+                if id.contains(char::is_alphabetic) && !id.contains(char::is_numeric) {
+                    ids = None;
+                    if has_numbered {
+                        account.remark(format!(
+                            "line {}: the row is counted as a ballot, although `{}` is no number like those above it; delete any \
+                             titles and tallies",
+                            row.line,
+                            crate::blt::clip(id)
+                        ));
+                    }
+                }
+                has_numbered = has_numbered || cells::whole(id).is_some();
             }
             let count = plan.weight.map_or(Ok(1), |column| weight(row, column, &plan.headings))?;
             if let Some(cell) = doubtful_weights.map(|column| row.cell(column))
@@ -226,6 +245,12 @@ fn weight(row: &Row, column: usize, headings: &[String]) -> Result<u64, ReadErro
                 MAKE_WHOLE.to_owned()
             } else if cell.contains(['%', '/']) {
                 "write each weight as a whole number, without `%` or a denominator".to_owned()
+            } else if !cell.contains(char::is_numeric) {
+                format!(
+                    "give each vote a file of its own, without titles or other tables; otherwise correct it, or say which column \
+                     has it, if not `{}`",
+                    headings[column]
+                )
             } else {
                 format!("correct it, or say which column has it, if not `{}`", headings[column])
             };

@@ -12,6 +12,7 @@ use super::super::irregular::is_redacted;
 use super::super::names::Names;
 use super::super::note::GUESSED_RANKS;
 use super::marks::append_rank;
+use super::plan::Plan;
 use super::vocabulary::{Answer, answer, folded, names_an_order, says_invalid};
 use super::{Rows, Survey};
 use crate::ballots::{Advice, BallotFile, Ballots, Format, Note, ReadError, ReadOptions, Setting, listed};
@@ -50,8 +51,9 @@ struct CellIndex<'a> {
 
 impl<'a> CellIndex<'a> {
     /// `separator` is the separator between names, if known.
-    fn of(survey: &'a Survey, options: &ReadOptions, separator: Option<char>) -> Result<Self, ReadError> {
+    fn of(survey: &'a Survey, plan: &Plan, options: &ReadOptions, separator: Option<char>) -> Result<Self, ReadError> {
         let mut names = Names::new(&options.candidates)?;
+        names.are_from_voters = plan.weight.is_none();
         let mut cells = HashMap::with_capacity(survey.texts.len());
         let mut texts: Vec<(u64, &str)> = survey.texts.iter().map(|(text, (_, line))| (*line, text.as_ref())).collect();
         texts.sort_unstable();
@@ -207,7 +209,7 @@ fn inseparable_pair(survey: &Survey) -> Option<&str> {
 
 /// Reads a table with one column per rank.
 pub(super) fn ranks(rows: &mut Rows<'_, '_, '_>, columns: &[usize], options: &ReadOptions) -> Result<BallotFile, ReadError> {
-    let mut index = CellIndex::of(rows.survey, options, None)?;
+    let mut index = CellIndex::of(rows.survey, rows.plan, options, None)?;
     let headings: Vec<String> = columns.iter().map(|column| rows.plan.headings[*column].clone()).collect();
     if options.method == Some(CountMethodId::Plurality) && columns.len() > 1 && !names_an_order(&headings[0]) {
         index.notes.push(Note(format!("{}{GUESSED_RANKS}", listed(&headings))));
@@ -235,7 +237,7 @@ pub(super) fn ranks(rows: &mut Rows<'_, '_, '_>, columns: &[usize], options: &Re
 /// Reads a single column whose cells hold a name, a ranking or a list of ticked names.
 pub(super) fn one_cell(rows: &mut Rows<'_, '_, '_>, column: usize, options: &ReadOptions) -> Result<BallotFile, ReadError> {
     let separator = separator(rows.survey, options)?;
-    let index = CellIndex::of(rows.survey, options, separator)?;
+    let index = CellIndex::of(rows.survey, rows.plan, options, separator)?;
     // Votes repeat. Text without repetition may be a letter or a list of people.
     let has_repetition = rows.survey.texts.iter().any(|(text, (rows, _))| *rows > 1 || side(text).is_some())
         || index.cells.values().any(|value| matches!(value, CellValue::Several(_)));

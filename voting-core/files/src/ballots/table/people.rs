@@ -16,7 +16,7 @@ use self::headings::{counts_people, identity_column, position_column};
 use self::left_out::LeftOut;
 use self::roster::{Person, Roster};
 use super::super::names::Names;
-use super::super::words::{NonVote, non_vote};
+use super::super::words::{NonVote, non_vote, speaks_of_ballots};
 use super::account::Account;
 use super::contests::{Contests, names_a_contest};
 use super::groups::Groups;
@@ -283,7 +283,13 @@ impl<'a> Columns<'a> {
         let mut lists = Names::new(&[])?;
         let mut places = Vec::new();
         for (row, count) in rows {
-            let name = names.place(&self.name(*row), row.line(), *count)?.unwrap_or(0);
+            let name = self.name(*row);
+            if speaks_of_ballots(&name) && !is_pool(&name) && !account.is_listed(&name) {
+                let what = format!("`{}` would be counted as a person", clip(&name));
+                let advice = "give one total for each list, or rename it if it is a person";
+                return Err(ReadError::new(Reason::Wrong, what, advice).at(row.line()));
+            }
+            let name = names.place(&name, row.line(), *count)?.unwrap_or(0);
             let list = lists.place(row.cell(self.list), row.line(), *count)?.unwrap_or(0);
             places.push((usize::from(name), usize::from(list)));
         }

@@ -197,6 +197,7 @@ pub(super) fn plan(rows: &[Row], options: &ReadOptions, meanings: &Meanings) -> 
     if let Some(kind) = named_weight.and_then(|column| table.kinds.get_mut(column)) {
         *kind = Heading::Weight;
     }
+    table.check_one_row_of_headings()?;
     let found = table.layout().and_then(|layout| Ok((table.checked_weight(&layout)?, layout)));
     // With candidates from the user or from a grid, a count without ballots is possible.
     let lacks_candidates = options.candidates.is_empty() && matches!(found, Ok((_, Layout::Ranks(_) | Layout::OneCell(_))));
@@ -205,6 +206,9 @@ pub(super) fn plan(rows: &[Row], options: &ReadOptions, meanings: &Meanings) -> 
         return Err(ReadError::new(Reason::Unknown, what, "check that it is the right file, and that it is complete").at(head.line));
     }
     let (weight, layout) = found.map_err(|error| error.with_choices(&head.names))?;
+    if weight.is_none() {
+        table.check_no_answers_beside(&layout)?;
+    }
     let used = |column: usize| weight == Some(column) || layout.uses(column);
     // Beside a single ballot, a name is the voter's.
     let is_name =
@@ -590,7 +594,8 @@ impl Table<'_> {
                 let names: Vec<String> = several.iter().map(|column| self.name(*column).to_owned()).collect();
                 let what = format!(
                     "{} contain names, but it is not clear which is the first choice; each row must be one ballot, with the chosen \
-                     names in some columns, or with `x` or a number below each candidate",
+                     names in some columns, or with `x` or a number below each candidate; if only one of them belongs to this \
+                     vote, name only that one",
                     listed(&names)
                 );
                 let next = Advice::OrderRankColumns(self.labels(several));

@@ -20,7 +20,7 @@ use super::totals::{self, VOTES, names_votes};
 use super::vocabulary::{folded, is_sum_word, may_be_a_name};
 use crate::ballots::names::key;
 use crate::ballots::words::non_vote;
-use crate::ballots::{ReadError, ReadOptions, Reason};
+use crate::ballots::{Advice, ReadError, ReadOptions, Reason, Setting};
 use crate::blt::clip;
 
 /// Most columns of places among which sums are sought. Every combination of them is tried.
@@ -361,12 +361,19 @@ pub(super) fn check(
     let mut are_single_ballots = true;
     let may_have_offices = options.candidates.is_empty() && matches!(kind, Kind::Candidates | Kind::Lists);
     let mut groups = if may_have_offices { Groups::of(&headings, &[column, weight]) } else { Vec::new() };
+    // So may those of several offices, which have different candidates.
+    let mut by_table = Groups::default();
+    let mut are_apart = false;
+    let mut line_above = 0;
     sheet.rows(&mut |row| {
+        let follows_gap = row.line > line_above + 1;
+        line_above = row.line;
         if row.line <= plan.head_line {
             return Ok(true);
         }
         if plan.is_repeated_in(row) {
             tables += 1;
+            are_apart |= follows_gap;
             repeats.columns[0].latest = format!("table {tables}");
             return Ok(true);
         }
@@ -382,6 +389,9 @@ pub(super) fn check(
         for groups in &mut groups {
             groups.add(row.cell(groups.column), row.line, name, name, votes);
         }
+        if may_have_offices {
+            by_table.add(&repeats.columns[0].latest, row.line, name, name, votes);
+        }
         repeats.add(row.line, name, votes, &cells);
         Ok(true)
     })?;
@@ -390,6 +400,14 @@ pub(super) fn check(
     }
     if let Some(refusal) = groups.iter().find_map(|groups| groups.refusal(headings[groups.column])) {
         return Err(refusal);
+    }
+    if by_table.are_contests() {
+        let what = "the tables have different candidates; if they are separate votes, give each a file of its own";
+        // Without an empty line between them, they may well be the pages of one table.
+        if are_apart {
+            return Err(ReadError::ambiguous(Setting::Candidates, what, Advice::NameCandidates));
+        }
+        account.remark(what.to_owned());
     }
     repeats.settle(account)
 }

@@ -15,7 +15,9 @@ use super::vocabulary::{
 };
 use crate::ballots::answers::{Side, side};
 use crate::ballots::irregular::is_pool;
-use crate::ballots::words::{Answer, answer, non_vote, speaks_of_ballots, speaks_of_papers, speaks_of_spoiling, without_ballots};
+use crate::ballots::words::{
+    Answer, answer, has_word, non_vote, speaks_of_ballots, speaks_of_papers, speaks_of_spoiling, without_ballots,
+};
 use crate::ballots::{Advice, ReadError, Reason, Setting};
 use crate::blt::clip;
 
@@ -62,6 +64,9 @@ const STATISTICS: [&str; 40] = [
     "validi",
     "geldige",
 ];
+/// Words that are more likely in the label of a figure than in a name.
+const FIGURE_WORDS: &str =
+    "members membership attending attendance entitled eligible roll cast seats vacancies needed required unmarked mitglieder";
 /// Labels for the number of people who have cast a ballot.
 const TURNOUT: [&str; 6] = ["turnout", "ballots cast", "ballots returned", "votants", "votantes", "votanti"];
 /// What stands in place of a list beside somebody who has none.
@@ -184,6 +189,10 @@ pub(super) struct Subtotals {
     pooled: Option<(u64, String)>,
     /// Notes on the rows that are left out, although they may be ballots.
     left_out: Vec<String>,
+    /// The last line of the names that follow each other from the top, without an empty line, a total or blank ballots between them.
+    end_of_names: u64,
+    /// The line and label of the first rows that may be figures, by their words or because they stand below those names.
+    odd_names: Vec<(u64, String)>,
 }
 
 /// The ordinary rows of one list.
@@ -366,6 +375,9 @@ impl Subtotals {
                 self.unlisted_votes = self.unlisted_votes.saturating_add(entry.votes);
             }
         }
+        if !self.has_listed && !entry.has_voter && answer(label).is_none() {
+            self.check_is_a_name(entry);
+        }
         self.add_ordinary(entry, labels, account.is_listed(entry.name));
         let list = folded(entry.list);
         if NO_LIST.contains(&list.as_str())
@@ -373,6 +385,24 @@ impl Subtotals {
             && self.by_list.get(&list).is_some_and(|list| list.by_name.len() > 1)
         {
             self.pooled.get_or_insert_with(|| (entry.line, clip(entry.list)));
+        }
+    }
+
+    /// Records a row that may be no candidate's. No list has all the words for figures, but they tend to stand apart.
+    fn check_is_a_name(&mut self, entry: &Entry<'_>) {
+        let is_apart = self.end_of_names > 0 && entry.line > self.end_of_names + 1;
+        if !is_apart {
+            self.end_of_names = entry.line;
+        }
+        let name = entry.name;
+        if entry.votes == 0 || side(name).is_some() || is_pool(name) || stands_for_others(name) {
+            return;
+        }
+        let text = folded(name);
+        // Where the first cell has a party or a place, an empty line may only separate those.
+        let is_odd = (is_apart && entry.other.is_empty()) || has_word(&text, FIGURE_WORDS);
+        if is_odd && entry.list.is_empty() && self.odd_names.len() <= MAX_NOTES && !self.by_label.contains_key(&text) {
+            self.odd_names.push((entry.line, clip(name)));
         }
     }
 
@@ -488,6 +518,11 @@ impl Subtotals {
         let is_a_motion = !self.figures.is_empty() && has_side(Side::For) && has_side(Side::Against);
         if let Some((line, label)) = self.figures.iter().find(|(_, label)| !is_a_motion || side_of(label).is_none()) {
             return Err(self.refusal(*line, name_or_figure(label)));
+        }
+        for (line, name) in &self.odd_names {
+            doubts.push(format!(
+                "line {line}: `{name}` is counted as a name; if it is a figure about the whole vote, delete the row"
+            ));
         }
         if doubts.len() > MAX_NOTES {
             let more = doubts.split_off(MAX_NOTES).len();

@@ -5,8 +5,10 @@
 
 use super::super::super::answers::{Side, are_opposites, side};
 use super::super::vocabulary::{Heading, folded, in_brackets};
-use super::{Layout, Table};
-use crate::ballots::{Advice, ReadError, Setting, listed};
+use super::{Layout, Row, Table};
+use crate::ballots::words::non_vote;
+use crate::ballots::{Advice, ReadError, Reason, Setting, listed};
+use crate::blt::clip;
 
 /// In this many rows, some vote repeats. A column without repetition holds something else, such as the voters' names.
 const ROWS_WITH_REPETITION: usize = 6;
@@ -37,6 +39,47 @@ impl Table<'_> {
                 *kind = Heading::Other;
             }
         }
+    }
+
+    /// Refuses a first row that names no voter, unlike all others, and continues the headings. It would be an extra ballot.
+    pub(super) fn check_one_row_of_headings(&self) -> Result<(), ReadError> {
+        let Some(voter) = self.columns_of(&Heading::Voter).next() else { return Ok(()) };
+        let [first, others @ ..] = self.rows.as_slice() else { return Ok(()) };
+        if !first.cell(voter).is_empty() || others.is_empty() || others.iter().any(|row| row.cell(voter).is_empty()) {
+            return Ok(());
+        }
+        // One heading spans several options, or stands above a word such as `Response`.
+        let is_heading = |(column, cell): (usize, &str)| {
+            let is_spanned = self.name(column).is_empty() && others.iter().any(|row| row.cell(column) == cell);
+            (is_spanned && !cell.is_empty()) || Heading::of(cell) == Heading::CandidateOfLine
+        };
+        if first.cell(0).is_empty() && first.cells().enumerate().any(is_heading) {
+            let what = format!("the line has no `{}`, and looks like a second row of headings", clip(self.name(voter)));
+            let advice = "keep only one row of headings, or fill in its voter if it is a ballot";
+            return Err(ReadError::new(Reason::Wrong, what, advice).at(first.line));
+        }
+        Ok(())
+    }
+
+    /// Refuses a question whose heading may span further columns, as it does where each option has one. Their votes would be lost.
+    pub(super) fn check_no_answers_beside(&self, layout: &Layout) -> Result<(), ReadError> {
+        let Layout::OneCell(question) = *layout else { return Ok(()) };
+        let mut columns = vec![question];
+        columns.extend((question + 1..self.kinds.len()).take_while(|column| self.name(*column).is_empty()));
+        // A remark stands beside a vote, rather than in its place.
+        let is_lost = |row: &&Row| {
+            row.cell(question).is_empty()
+                && columns.iter().map(|column| row.cell(*column)).any(|cell| !cell.is_empty() && non_vote(cell).is_none())
+        };
+        if self.rows.iter().copied().filter(is_lost).count() < 2 {
+            return Ok(());
+        }
+        let what = format!(
+            "the columns after `{}` have no heading, but seem to have votes; if they do not, give them a heading such as `Notes`",
+            clip(self.name(question))
+        );
+        let numbers = columns.iter().map(|column| (column + 1).to_string()).collect();
+        Err(ReadError::ambiguous(Setting::RankColumns, what, Advice::OrderRankColumns(numbers)).at(self.head.line))
     }
 
     /// Returns the columns that may hold votes and consist of words such as `Yes` and `No`.
