@@ -67,6 +67,11 @@ fn given_and_family_names_are_joined() {
 }
 
 #[test]
+fn a_name_that_is_marked_as_withdrawn_gets_a_note() {
+    check("", "candidate,votes\nAda (withdrawn),9\nBob,5\nCyd,2\n", "Ada (withdrawn)", "somebody who no longer stands");
+}
+
+#[test]
 fn namesakes_are_never_added_up() {
     refused(PEOPLE, "list,name,votes\nRed,Lark,50\nRed,Moor,30\nRed,Moor,28\nBlue,Roy,65\n", "`Moor` has more rows");
     let numbered = "list,position,name,votes\nRed,1,Lark,50\nRed,2,Moor,30\nRed,3,Moor,28\nBlue,1,Roy,65\n";

@@ -14,7 +14,7 @@ const MAX_COLUMNS: usize = 8;
 /// Words in the heading of a column of remarks.
 const REMARKS: &str = "note notes remark remarks comment comments bemerkung bemerkungen kommentar commentaire";
 /// Words in a remark, beside those for spoilt ballots, which say that its row does not count.
-const OBJECTIONS: &str = "withdrawn withdrew disqualified ineligible duplicate void zurückgezogen retiré retirée";
+pub(super) const OBJECTIONS: &str = "withdrawn withdrew disqualified ineligible duplicate void zurückgezogen retiré retirée";
 
 /// Quotes the remarks that speak against counting their row.
 pub(super) fn note_remarks(sheet: &mut Sheet<'_, '_>, plan: &Plan, account: &mut Account) -> Result<(), ReadError> {

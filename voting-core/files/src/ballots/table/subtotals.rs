@@ -9,6 +9,7 @@ use indexmap::IndexSet;
 use voting_count::MAX_OPTIONS;
 
 use super::account::Account;
+use super::states::OBJECTIONS;
 use super::totals::VOTES;
 use super::vocabulary::{
     describes_the_vote, folded, is_figure_or_answer, is_remainder, is_sum_word, is_summary_label, may_be_a_name, says_absent,
@@ -400,7 +401,7 @@ impl Subtotals {
         }
         let text = folded(name);
         // Where the first cell has a party or a place, an empty line may only separate those.
-        let is_odd = (is_apart && entry.other.is_empty()) || has_word(&text, FIGURE_WORDS);
+        let is_odd = (is_apart && entry.other.is_empty()) || has_word(&text, FIGURE_WORDS) || has_word(&text, OBJECTIONS);
         if is_odd && entry.list.is_empty() && self.odd_names.len() <= MAX_NOTES && !self.by_label.contains_key(&text) {
             self.odd_names.push((entry.line, clip(name)));
         }
@@ -521,7 +522,8 @@ impl Subtotals {
         }
         for (line, name) in &self.odd_names {
             doubts.push(format!(
-                "line {line}: `{name}` is counted as a name; if it is a figure about the whole vote, delete the row"
+                "line {line}: `{name}` is counted as a name; if it is a figure about the whole vote, or somebody who no longer stands, \
+                 delete the row"
             ));
         }
         if doubts.len() > MAX_NOTES {
