@@ -11,6 +11,7 @@ use voting_client::draft_file::DraftText;
 use voting_client::office::{Election, MemberImport};
 use voting_core::ballot::Selection;
 use voting_core::election::CountMethodId;
+use voting_core::entry::Act;
 use voting_core::ranking::Ranking;
 use voting_core::report::Rules;
 use voting_gateway::Role;
@@ -507,10 +508,38 @@ async fn run_offs_that_are_open_together_give_nobody_a_second_office() {
         }
         synod.close(&for_chair).await;
         let (_, refusal) = synod.gateway.post(&format!("{path}/close"), Some(&synod.admin), json!({})).await;
-        let advice = if is_counted_first { "cancel this run-off" } else { "withdraw them" };
+        let advice = if is_counted_first { "cannot be published" } else { "withdraw them" };
         assert!(refusal["detail"].as_str().unwrap_or_default().contains(advice), "{refusal}");
         synod.gateway.stop().await;
     }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn rounds_from_before_and_after_a_restore_stay_linked_to_their_election() {
+    let synod = Synod::start().await;
+    let election = undecided(&synod, open_ballots(&json!([needing_majority("Chair"), needing_majority("Clerk")]))).await;
+    let path = format!("/elections/{}", election.id());
+    let record_restore = async || {
+        let draft = synod.gateway.draft(&synod.admin, |_| {}).await;
+        let restore = Act::Restore { copied_at: "2020-01-01T08:00:00Z".parse().unwrap(), waited: false, until: None };
+        synod.gateway.act(draft.parse().unwrap(), restore).await;
+    };
+    let before = opened(&synod, &run_off(&synod, &election, 0).await).await;
+    record_restore().await;
+    let between = opened(&synod, &run_off(&synod, &election, 1).await).await;
+    record_restore().await;
+    let replaced = opened(&synod, &replacement(&synod, &between).await).await;
+    record_restore().await;
+    for round in [&before, &replaced] {
+        synod.vote(round, [vec![marks(&[1])]]).await;
+        synod.close(round).await;
+    }
+    let posts = posts_of(&synod, &path).await;
+    assert_eq!(json!([posts[0]["holders"], posts[1]["holders"]]), json!([["Bob"], ["Bob"]]));
+    let (draft, _) = fill(&synod, &path, &posts[0], &["Bob"]).await;
+    record_restore().await;
+    assert_eq!(posts_of(&synod, &path).await[0]["under_way"], draft["id"]);
+    synod.gateway.stop().await;
 }
 
 /// Edits a run-off's draft, so that Cid is called Cyd.

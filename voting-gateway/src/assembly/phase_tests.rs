@@ -7,7 +7,7 @@ use voting_core::count::Edition;
 use voting_core::count::bylaws::{Bylaws, Labelled, Limit};
 use voting_core::crypto::SigningKey;
 use voting_core::election::{CountMethodId, NEWEST_FORMAT, Phase, Secrecy, Trustee, Trustees};
-use voting_core::entry::Wording;
+use voting_core::entry::{Act, Wording};
 use voting_core::ids::{Digest, ElectionId};
 use voting_gateway_elections::elections::phases::Publish;
 use voting_gateway_elections::partner::PairingRecord;
@@ -172,4 +172,20 @@ async fn hold_ceremony_as_partner(state: &GatewayState, pairing: &str, id: Elect
             return;
         }
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn a_replacement_does_not_get_the_id_of_one_that_a_restore_may_have_lost() {
+    let server = Server::builder().start().await.unwrap();
+    let election =
+        server.office().create(Draft::new("Board").question(Question::choose_one("Chair", ["Ada", "Bob"]))).await.unwrap();
+    election.enrol(["ann@example.org", "ben@example.org", "cem@example.org"]).await.unwrap();
+    election.open().await.unwrap();
+    let state = server.gateway();
+    let next_id = || state.rolls.lineage().replacement_id(&state.ledgers.current(election.id()).unwrap());
+    let lost = next_id();
+    let restore = Act::Restore { copied_at: "2020-01-01T08:00:00Z".parse().unwrap(), waited: false, until: None };
+    state.ledgers.act(election.id(), restore).await.unwrap();
+    assert_ne!(next_id(), lost);
+    server.shutdown().await.unwrap();
 }

@@ -41,12 +41,12 @@ impl Keyring {
         Ok(marked(&self.known.lasting, chain, random_bytes().map_err(Problem::internal)?))
     }
 
-    /// Like [`Self::new_id`], for an election that follows `earlier` on its chain. The same `purpose` and `attempt` always give the
-    /// same id, which only the gateways can compute.
+    /// Like [`Self::new_id`], for an election that follows `earlier` on its chain. The same `purpose` and `attempt` give the same
+    /// id until a restore loses that election. Only the gateways can compute it.
     pub fn derived_id(&self, purpose: &'static str, earlier: ElectionId, attempt: u16) -> ElectionId {
         let (lasting, chain) = (&self.known.lasting, PartitionId::of_election(earlier));
         let digest = Digest::of_parts(purpose, &[lasting.as_slice(), earlier.0.as_slice(), attempt.to_be_bytes().as_slice()]);
-        marked(lasting, chain, ElectionId::derived(chain, digest).0)
+        self.ledgers.id_despite_restores(lasting, marked(lasting, chain, ElectionId::derived(chain, digest).0))
     }
 
     /// Whether an election has a secret of its own, or had one.

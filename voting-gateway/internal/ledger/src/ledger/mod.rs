@@ -10,6 +10,7 @@ mod copied;
 pub mod copy_progress;
 pub mod cursor;
 mod dates;
+mod derived_ids;
 mod ensure;
 mod epochs;
 pub mod events;

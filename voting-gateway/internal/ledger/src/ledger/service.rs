@@ -20,6 +20,7 @@ use voting_gateway_base::problem::Problem;
 use super::caches::{MAX_RECEIPT_BLOCKS, MAX_REPLACEMENT_COUNTS, MAX_SUBMITTED_BALLOTS, SubmittedBallot, UnrecordedBallots};
 use super::chains::Chains;
 use super::copy_progress::CopyProgress;
+use super::derived_ids::RestoreTimes;
 use super::privacy::Privacy;
 use super::visibility::{is_visible, unknown_election};
 
@@ -44,6 +45,7 @@ pub struct Ledgers {
     pub(super) act_locks: Mutex<BTreeMap<PartitionId, Arc<tokio::sync::Mutex<()>>>>,
     /// The continuous copy, if this server has one.
     pub(super) copy: parking_lot::RwLock<Option<Arc<dyn CopyProgress>>>,
+    pub(super) restore_times: Mutex<RestoreTimes>,
     privacy: Arc<Privacy>,
 }
 
@@ -84,6 +86,7 @@ impl Ledgers {
             replacement_counts: tokio::sync::Mutex::new(LruCache::sparse(MAX_REPLACEMENT_COUNTS)),
             act_locks: Mutex::default(),
             copy: parking_lot::RwLock::default(),
+            restore_times: Mutex::default(),
             privacy: Arc::new(privacy),
         }
     }

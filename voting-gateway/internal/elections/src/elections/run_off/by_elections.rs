@@ -205,7 +205,8 @@ impl RunOffs<'_> {
     fn by_election_id(&self, first: ElectionId, post: u16, attempt: u16) -> ElectionId {
         let Digest(hash) =
             Digest::of_parts("voting/vacancy/v1", &[self.secret, &first.0, &attempt.to_be_bytes(), &post.to_be_bytes()]);
-        marked(self.secret, PartitionId::of_election(first), std::array::from_fn(|at| hash[at]))
+        let plain = marked(self.secret, PartitionId::of_election(first), std::array::from_fn(|at| hash[at]));
+        self.ledgers.id_despite_restores(self.secret, plain)
     }
 }
 

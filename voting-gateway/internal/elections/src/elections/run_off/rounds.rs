@@ -270,7 +270,10 @@ impl<'a> RunOffs<'a> {
         let seed = std::array::from_fn(|at| hash[at]);
         // A run-off from before elections had their own secrets keeps its id.
         let older = ElectionId::on_chain(chain, seed);
-        if self.ledgers.chains().election(older).is_some() { older } else { marked(self.secret, chain, seed) }
+        if self.ledgers.chains().election(older).is_some() {
+            return older;
+        }
+        self.ledgers.id_despite_restores(self.secret, marked(self.secret, chain, seed))
     }
 }
 
