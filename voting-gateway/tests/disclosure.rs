@@ -201,7 +201,7 @@ async fn a_ranking_that_only_a_holder_can_have_cast_so_often_is_held() {
         hall.meeting.roll().record_proxy(&label(member), Some(&label(0))).await.unwrap();
     }
     let one = ["Ada", "Bob", "Cyd"];
-    let other = ["Ada", "Cyd", "Bob"];
+    let other = ["Ada", "Cyd", "Bob"]; // the first preferences tell nothing
     for (rankings, phase) in [([one, one, other, other], "tallied"), ([one, other, other, other], "published")] {
         let vote = hall.meeting.ask(Question::ranking("Chair", one)).await.unwrap();
         assert!(hall.warning(&vote).await.weights);
