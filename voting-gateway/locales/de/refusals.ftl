@@ -112,6 +112,7 @@ refusal-paper-sum = Die Stimmen ergeben zusammen { $sum }, die gültigen Stimmze
 
 refusal-awaits-nominations = „{ $title }“ wartet auf Vorschläge. Schließen Sie zuerst das Vorschlagsverfahren, oder füllen Sie den Stimmzettel selbst.
 refusal-before-deadline = Die Frist für die Mitglieder läuft noch. Warten Sie, oder schließen Sie das Vorschlagsverfahren vorzeitig.
+refusal-nominee-left = { $name } ist nicht mehr stimmberechtigt, und nur Mitglieder dürfen kandidieren. Lehnen Sie den Vorschlag ab, oder nehmen Sie die Person wieder auf.
 refusal-close-nominations = Schließen Sie zuerst das Vorschlagsverfahren.
 refusal-announce-while-nominating = Das Vorschlagsverfahren läuft noch. Schließen Sie es, und kündigen Sie dann die Wahl an.
 refusal-post-keeps-title = Die Mitglieder machen Vorschläge für „{ $title }“. Der Titel muss deshalb bleiben, bis das Vorschlagsverfahren geschlossen ist.
@@ -186,7 +187,7 @@ refusal-run-off-one-seat = Bei „{ $title }“ ist nur noch ein Sitz offen. Meh
 refusal-run-off-fewer-seats = Bei „{ $title }“ sind nur noch { $seats } Sitze offen. Mehr darf die Stichwahl nicht vergeben.
 refusal-run-off-lost-limit = „{ $title }“ begrenzt die Sitze in allen Wahlgängen nach „{ $label }“, dieser Entwurf aber nicht mehr. Löschen Sie ihn, und legen Sie die Stichwahl neu an.
 refusal-run-off-newcomer = Für „{ $title }“ hat niemand namens { $name } kandidiert. Die Regel, dass jede Person nur ein Amt haben darf, könnte diese Person deshalb nicht erkennen. Behalten Sie die Namen des letzten Wahlgangs bei, und berichtigen Sie einen Tippfehler nach der Ankündigung der Stichwahl.
-refusal-run-off-withdraw-holder = { $name } ist für „{ $office }“ gewählt und kann hier nicht kandidieren. Nehmen Sie die Person aus der Wahl.
+refusal-run-off-withdraw-holder = { $name } ist für „{ $office }“ gewählt und kann hier nicht kandidieren. Nehmen Sie die Person aus der Wahl, oder brechen Sie diese Stichwahl ab.
 refusal-run-off-has-holder = { $name } ist für „{ $office }“ gewählt und kann hier nicht kandidieren. Löschen Sie diesen Entwurf, und legen Sie die Stichwahl neu an.
 refusal-run-off-second-office = { $name } ist für „{ $office }“ gewählt und darf nur ein Amt haben. Dieses Ergebnis kann deshalb nicht veröffentlicht werden. Brechen Sie diese Stichwahl ab, und wiederholen Sie sie ohne diese Person.
 refusal-run-off-awaited = { $name } kandidiert auch in der Wahl für „{ $office }“ und darf nur ein Amt haben. Warten Sie, bis deren Ergebnis veröffentlicht ist, oder brechen Sie sie ab.

@@ -138,6 +138,7 @@ refusal-paper-sum = the votes add up to { $sum }, but the valid ballots give at 
 
 refusal-awaits-nominations = `{ $title }` is waiting for nominations: close them first, or fill the ballot yourself
 refusal-before-deadline = members have until { $time }: wait, or close nominations early
+refusal-nominee-left = { $name } is no longer on the roll, and only members may stand: refuse the nomination, or put them back on the roll
 refusal-close-nominations = close nominations first
 refusal-announce-while-nominating = nominations are open: close them, then announce the election
 refusal-post-keeps-title = members are nominating for `{ $title }`, so it must keep its title until nominations close
@@ -220,7 +221,7 @@ refusal-run-off-one-seat = `{ $title }` has only 1 seat left to fill: give its r
 refusal-run-off-fewer-seats = `{ $title }` has only { $seats } seats left to fill: give its run-off no more than that
 refusal-run-off-lost-limit = `{ $title }` limits its seats by `{ $label }` over all its rounds, and this draft no longer does: delete it, and set the run-off up again
 refusal-run-off-newcomer = nobody called { $name } stood for `{ $title }`, so the rule of one office could not recognise them: keep the names of the last round, and correct a typo once the run-off is announced
-refusal-run-off-withdraw-holder = { $name } has been elected to `{ $office }`, and cannot stand here: withdraw them
+refusal-run-off-withdraw-holder = { $name } has been elected to `{ $office }`, and cannot stand here: withdraw them, or cancel this run-off
 refusal-run-off-has-holder = { $name } has been elected to `{ $office }`, and cannot stand here: delete this draft, and set the run-off up again
 refusal-run-off-second-office = { $name } has been elected to `{ $office }`, and may hold only one office, so this result cannot be published: cancel this run-off, and hold it again without them
 refusal-run-off-awaited = { $name } also stands in the vote for `{ $office }`, and may hold only one office: wait until its result is published, or cancel it

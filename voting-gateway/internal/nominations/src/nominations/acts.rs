@@ -349,11 +349,21 @@ impl Book {
             return Ok(changed);
         }
         if asked.admitted {
+            self.check_is_member(known)?;
             check_complete(&tally, known)?;
             changed.ballot_names.push(known.name.clone());
         }
         changed.decision = Some(Decision { refusal, at: now });
         Ok(changed)
+    }
+
+    /// Refuses a nominee who has left the roll, where only members may stand.
+    pub(super) fn check_is_member(&self, nomination: &Nomination) -> Result<(), Problem> {
+        let has_left = nomination.nominee_label().is_some_and(|label| self.departed.contains(label));
+        if has_left && self.call.rules.outsiders != Some(true) {
+            return Err(Problem::worded(Code::NominationNotAllowed, "refusal-nominee-left", &[("name", &nomination.name)]));
+        }
+        Ok(())
     }
 }
 

@@ -23,7 +23,7 @@ pub(super) struct Book {
     pub(super) nominations: Vec<Nomination>,
     /// Whether the election or the meeting has gone past the point where its ballots can change.
     pub(super) is_over: bool,
-    /// The labels of the supporters who are no longer on the roll.
+    /// The labels of the supporters and nominees who are no longer on the roll.
     pub(super) departed: HashSet<String>,
 }
 

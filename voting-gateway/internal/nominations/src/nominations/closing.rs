@@ -28,6 +28,11 @@ impl Book {
         if !ready.is_empty() {
             return Err(Problem::new(Code::NominationsUndecided, format!("admit or refuse {} first", join_with_and(&ready))));
         }
+        for nomination in &self.nominations {
+            if nomination.is_admitted() && !nomination.is_withdrawn {
+                self.check_is_member(nomination)?;
+            }
+        }
         if let Some((post, _)) = self.call.posts.iter().zip(&slates).find(|(_, slate)| slate.outcome == PostOutcome::MustExtend) {
             let detail =
                 format!("`{}` has too few candidates, so the rules demand a new deadline once this one has passed", post.title);

@@ -203,11 +203,12 @@ impl Nominations {
         Ok(Some((Book { is_over, departed, ..book }, unchanged)))
     }
 
-    /// Returns the supporters who are no longer on the roll. They count again if they come back.
+    /// Returns the supporters and nominees who are no longer on the roll. They count again if they come back.
     async fn departed(&self, book: &Book) -> Result<HashSet<String>, Problem> {
         let mut labels = HashSet::<String>::new();
         for nomination in &book.nominations {
             labels.extend(nomination.supports.iter().map(|support| support.by.label.clone()));
+            labels.extend(nomination.nominee_label().map(str::to_owned));
         }
         if !labels.is_empty() {
             let roll = self.rolls.directory(book.election).await?;

@@ -454,3 +454,19 @@ fn erasing_a_member_keeps_the_hash() {
     assert_eq!(texts(&book).len(), 3);
     assert!(!json!(book.nominations).to_string().to_lowercase().contains("ben"));
 }
+
+#[test]
+fn a_nominee_who_has_left_the_roll_stands_only_where_outsiders_may() {
+    for outsiders in [false, true] {
+        let mut book = book(&json!({"supporters": 0, "outsiders": outsiders}));
+        let admitted = book.stand("Ada");
+        let waiting = book.stand("Ben");
+        book.admit(admitted).unwrap();
+        book.departed.extend(["ada".to_owned(), "ben".to_owned()]);
+        assert_eq!(book.admit(waiting).is_ok(), outsiders);
+        book.refuse(waiting);
+        assert_eq!(book.closing(Vec::new(), true, on(5).now).is_ok(), outsiders);
+        book.refuse(admitted);
+        book.closing(Vec::new(), true, on(5).now).unwrap();
+    }
+}
