@@ -20,15 +20,23 @@ use voting_gateway_base::problem::Problem;
 use super::figures::{check_size, figures_model};
 
 /// Reads the ballots of a ranked question from a file in any known format. It blocks.
-pub fn read_ballot_file(contest: &Contest, bytes: &[u8], scale: Scale) -> Result<BallotFileFigures, Problem> {
+/// `corrected` has the names of its options as they read now. The paper may have been printed before a correction, or after it.
+pub fn read_ballot_file(contest: &Contest, corrected: &[String], bytes: &[u8], scale: Scale) -> Result<BallotFileFigures, Problem> {
     if contest.method.form() != BallotForm::Ranking {
         return Err(unreadable(format!("`{}` is not a ranked question: enter the votes of each option", contest.title)));
     }
     if bytes.len() > MAX_BALLOT_FILE_BYTES {
         return Err(Problem::new(Code::BodyTooLarge, format!("a ballot file may have at most {MAX_BALLOT_FILE_BYTES} bytes")));
     }
-    let standing = (0..).zip(&contest.options).filter(|(option, _)| !contest.withdrawn.contains(option));
-    let (places, candidates): (Vec<_>, Vec<_>) = standing.map(|(option, choice)| (Some(option), choice.name.clone())).unzip();
+    let mut places = Vec::new();
+    let mut candidates = Vec::new();
+    let originals = contest.options.iter().map(|option| &option.name);
+    for (option, name) in (0..).zip(corrected).chain((0..).zip(originals)) {
+        if !contest.withdrawn.contains(&option) && !candidates.contains(name) {
+            places.push(Some(option));
+            candidates.push(name.clone());
+        }
+    }
     let options = ReadOptions { method: Some(contest.method), candidates, ..ReadOptions::default() };
     let lines = lines_in_units(bytes, scale)?;
     let (bytes, units_each) = lines.as_ref().map_or((bytes, scale.one()), |lines| (lines.as_bytes(), 1));
@@ -143,11 +151,22 @@ mod tests {
     }
 
     fn read(file: impl AsRef<[u8]>) -> FiguresModel {
-        read_ballot_file(&chair(), file.as_ref(), Scale::WHOLE).unwrap().figures
+        read_ballot_file(&chair(), &[], file.as_ref(), Scale::WHOLE).unwrap().figures
+    }
+
+    #[test]
+    fn a_corrected_name_counts_for_its_candidate_and_not_for_a_similar_one() {
+        let contest = Contest::new("Chair", CountMethodId::InstantRunoff, ["Dana Roth", "Daniel Roth"]);
+        let corrected = ["Daniela Roth", "Daniel Roth"].map(str::to_owned);
+        let figures = |file: &str| read_ballot_file(&contest, &corrected, file.as_bytes(), Scale::WHOLE).unwrap().figures;
+        let wanted = figures("2: Dana Roth\n1: Daniel Roth\n");
+        assert_eq!(figures("2: Daniela Roth\n1: Daniel Roth\n"), wanted);
+        assert_eq!(figures("Daniela Roth,Daniel Roth\n1,\n1,\n,1\n"), wanted);
+        assert_ne!(figures("3: Daniel Roth\n"), wanted);
     }
 
     fn refusal(file: impl AsRef<[u8]>) -> String {
-        format!("{:?}", read_ballot_file(&chair(), file.as_ref(), Scale::WHOLE).unwrap_err())
+        format!("{:?}", read_ballot_file(&chair(), &[], file.as_ref(), Scale::WHOLE).unwrap_err())
     }
 
     #[test]

@@ -3,7 +3,7 @@
 use voting_api::Scale;
 use voting_api::codes::Code;
 use voting_core::Pseudonym;
-use voting_core::election::Precedence;
+use voting_core::election::{Headcount, Precedence};
 use voting_core::state::ElectionState;
 use voting_core::tally::{FiguresError, PaperFigures};
 use voting_gateway_base::problem::Problem;
@@ -18,7 +18,7 @@ pub(super) fn check(election: &ElectionState, contest: usize, figures: &PaperFig
     let marked = count.turnout().weight;
     match figures.check(rules, marked) {
         Ok(()) => {
-            check_complete(figures.valid + figures.blank + figures.invalid, marked, scale)?;
+            check_complete(figures.valid + figures.blank + figures.invalid, count.turnout(), scale)?;
             check_multiples(figures, common_divisor(election, contest), scale)
         }
         Err(_) if scale == Scale::WHOLE && marked == count.turnout().voters => Ok(()),
@@ -28,9 +28,11 @@ pub(super) fn check(election: &ElectionState, contest: usize, figures: &PaperFig
 }
 
 /// What the figures leave out counts as invalid. That suits a lost ballot, but not tellers who have counted heads instead of shares.
-fn check_complete(counted: u64, marked: u64, scale: Scale) -> Result<(), Problem> {
+fn check_complete(counted: u64, turnout: Headcount, scale: Scale) -> Result<(), Problem> {
+    let marked = turnout.weight;
     let missing = marked.saturating_sub(counted);
-    if missing <= counted {
+    let counts_heads = missing > 0 && counted == turnout.voters.saturating_mul(scale.one());
+    if missing <= counted && !counts_heads {
         return Ok(());
     }
     Err(refusal(
@@ -81,4 +83,17 @@ fn refusal<const N: usize>(code: Code, id: &str, scale: Scale, values: [(&'stati
 /// Writes votes as a teller types them: with the language's decimal mark, and without groups of digits.
 fn figure(words: Language, scale: Scale, units: u64) -> String {
     scale.format(units).replace('.', &words.text("format-decimal"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn one_vote_for_each_weighted_paper_is_not_taken_for_missing_papers() {
+        let is_accepted =
+            |counted: u64, weight: u64| check_complete(counted, Headcount { voters: 2, weight }, Scale::WHOLE).is_ok();
+        assert!(!is_accepted(2, 4));
+        assert!(is_accepted(3, 4) && is_accepted(4, 4) && is_accepted(2, 2));
+    }
 }
