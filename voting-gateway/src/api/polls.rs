@@ -228,7 +228,8 @@ impl PollsApi {
         };
         let bytes =
             STANDARD.decode(file).map_err(|error| Problem::new(Code::InvalidRequest, format!("`list` is not Base64: {error}")))?;
-        if let Some(line) = stray_table_line(&bytes) {
+        let (stray, bytes) = blocking(move || (stray_table_line(&bytes), bytes)).await?;
+        if let Some(line) = stray {
             return Err(Problem::worded(Code::InvalidVoters, "refusal-stray-separator", &[("line", &line.to_string())]));
         }
         let (plain, table_line, bytes) = blocking(move || (read_lines(&bytes), first_table_line(&bytes), bytes)).await?;

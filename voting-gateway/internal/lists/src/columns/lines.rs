@@ -56,14 +56,28 @@ pub fn first_table_line(bytes: &[u8]) -> Option<u64> {
     (1..).zip(text.split(['\n', '\r'])).find(|(_, line)| line.contains(TABLE_MARKS)).map(|(number, _)| number)
 }
 
-/// Returns the one line that makes a table of what is otherwise one person on each line, as `Cem Oz, Jr.` does.
+/// Returns a line that makes a table of what is mostly one person on each line, as `Cem Oz, Jr.` does.
 pub fn stray_table_line(bytes: &[u8]) -> Option<u64> {
-    let line = first_table_line(bytes)?;
-    let text = std::str::from_utf8(bytes).ok()?;
-    let marked: Vec<&str> = text.split(['\n', '\r']).filter(|line| line.contains(TABLE_MARKS)).take(2).collect();
-    // Beside an address, the table's reader knows what a comma means.
-    let is_stray = line > 1 && marked.len() == 1 && !marked[0].contains('@');
-    is_stray.then_some(line)
+    let text = std::str::from_utf8(bytes).ok().filter(|text| !text.contains('\0'))?.replace("\r\n", "\n");
+    let mut stray = None;
+    let mut marked = 0_usize;
+    let mut plain = 0_usize;
+    for (number, line) in (1..).zip(text.trim_start_matches('\u{feff}').split(['\n', '\r'])) {
+        let mut headings = line.split(TABLE_MARKS).filter(|cell| !cell.contains('@')).filter_map(Field::of_heading);
+        if headings.any(|field| matches!(field.name(), "number" | "email")) {
+            return None;
+        }
+        if !line.contains(TABLE_MARKS) {
+            plain += usize::from(!line.trim().is_empty());
+            continue;
+        }
+        marked += 1;
+        // Beside an address, the table's reader knows what a comma means.
+        if stray.is_none() && !line.contains('@') && line.contains(char::is_alphabetic) {
+            stray = Some(number);
+        }
+    }
+    if plain > marked { stray } else { None }
 }
 
 #[cfg(test)]
@@ -79,6 +93,15 @@ mod tests {
         let list = read_lines("\u{feff}Ann  Lee\r\n\r\nben@example.org\nCem <cem@example.org>\nAnn Lee\ndan@".as_bytes()).unwrap();
         assert_eq!(labels(&list), ["Ann Lee", "ben@example.org", "cem@example.org"]);
         assert_eq!(list.people.issues.iter().map(|issue| issue.line).collect::<Vec<_>>(), [5, 6]);
+    }
+
+    #[test]
+    fn a_comma_among_plain_names_is_told_from_a_table() {
+        assert_eq!(stray_table_line(b"Oz, Jr.\nAnn\nben@example.org"), Some(1));
+        assert_eq!(stray_table_line(b"Ann\nOz, Jr.\nLee, Ann\nben@example.org\ncem@example.org"), Some(2));
+        for table in ["Member number\n1\n2\n\"x4\"\n5", "Club\nMay\nBy post\nName,Email\nAnn,ann@example.org", "1,Ann\n2,Ben"] {
+            assert_eq!(stray_table_line(table.as_bytes()), None, "{table}");
+        }
     }
 
     #[test]
