@@ -140,8 +140,12 @@ pub(crate) fn rules(contest: &Contest, terms: &Terms, at: usize) -> Vec<String> 
     }
     let Settings { unranked, tie_order, .. } = contest.settings();
     if !tie_order.is_empty() {
-        let effect = if contest.method.transfers_votes() { "is picked, whether to be elected or to drop out" } else { "wins" };
-        lines.push(format!("If there is a tie, whoever is listed first {effect}: the order was drawn in advance."));
+        let effect = if contest.method.transfers_votes() {
+            "wins a tie for a seat, but drops out in a tie for last place"
+        } else {
+            "wins a tie"
+        };
+        lines.push(format!("Whoever is listed first {effect}: the order was fixed in advance."));
     }
     if unranked == Some(Unranked::NoOpinion) {
         lines.push("Your ballot says nothing about anyone you leave unranked.".to_owned());

@@ -163,8 +163,8 @@ fn an_election_goes_by_its_settings_and_its_ballots_are_counted_by_them_elsewher
         // In a tie for exclusion, the first candidate in the order is excluded.
         let excluded = [CountMethodId::InstantRunoff, CountMethodId::ScottishStv, CountMethodId::WigmStv, CountMethodId::MeekStv];
         assert_eq!(winner, if excluded.contains(&method) { "Ada" } else { "Bob" }, "{method}: {ties}");
-        assert_eq!(rules.contains("whoever is listed first wins"), winner == "Bob", "{rules}");
-        assert_eq!(rules.contains("to be elected or to drop out"), winner == "Ada", "{rules}");
+        assert_eq!(rules.contains("Whoever is listed first wins a tie:"), winner == "Bob", "{rules}");
+        assert_eq!(rules.contains("drops out in a tie for last place"), winner == "Ada", "{rules}");
         assert!(!by.is_empty() && by.iter().all(|by| *by == "order"), "{method}: {ties}");
     }
 

@@ -20,7 +20,7 @@ use crate::state;
 
 // What `restore` and `recover` say at the end.
 const REPEAT_CHANGES: &str = "if you struck or added a voter, withdrew a candidate, replaced a voting link, removed an organiser or \
-erased a member after the backup was made, check that this still holds, and do it again if not";
+erased a member or an election after the backup was made, check that this still holds, and do it again if not";
 const ERASURE_WAITS: &str = "if you have set a retention period, it erases nothing for the next 24 hours. Holds that were placed \
 after the backup may be missing: place them again with `voting elections hold`";
 

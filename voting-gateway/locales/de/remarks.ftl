@@ -40,6 +40,6 @@ result-reveals-few-beside-paper =
         [one] hat nur 1 Person
        *[other] haben nur { $count } Personen
     } abgestimmt. Die getrennten Zahlen können verraten, wie.
-result-reveals-alike = „{ $title }“: Alle Stimmzettel sind gleich. Das Ergebnis zeigt also, wie jede Person gestimmt hat.
+result-reveals-alike = „{ $title }“: Alle Online-Stimmzettel sind gleich. Das Ergebnis zeigt also, wie jede Person online gestimmt hat.
 result-reveals-weights = „{ $title }“: Aus den Summen und den Gewichten lässt sich errechnen, wie mindestens eine Person gestimmt hat.
 result-reveals-undecided = „{ $title }“: Die Summen und die Gewichte verraten vielleicht, wie Einzelne gestimmt haben. Die Prüfung konnte das nicht ausschließen.

@@ -44,6 +44,6 @@ result-reveals-few-beside-paper =
         [one] 1 person
        *[other] { $count } people
     } used one of the two ways to vote, online or paper. The separate figures may show how.
-result-reveals-alike = “{ $title }”: all ballots are the same, so the result shows how everyone voted.
+result-reveals-alike = “{ $title }”: all online ballots are the same, so the result shows how everyone voted online.
 result-reveals-weights = “{ $title }”: anyone can work out from the totals and the weights how at least one person voted.
 result-reveals-undecided = “{ $title }”: the totals and the weights may show how some people voted. The check could not rule this out.

@@ -40,6 +40,6 @@ result-reveals-few-beside-paper =
         [one] 1 persona ha
        *[other] { $count } personas han
     } usado una de las dos formas de votar, en línea o en papel. Las cifras por separado podrían revelar su voto.
-result-reveals-alike = «{ $title }»: todas las papeletas son iguales, así que el resultado revela el voto de todos.
+result-reveals-alike = «{ $title }»: todas las papeletas en línea son iguales, así que el resultado revela el voto de quienes votaron en línea.
 result-reveals-weights = «{ $title }»: con los totales y los pesos, cualquiera puede deducir el voto de al menos una persona.
 result-reveals-undecided = «{ $title }»: los totales y los pesos podrían revelar el voto de algunas personas. La comprobación no ha podido descartarlo.

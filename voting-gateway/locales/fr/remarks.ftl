@@ -43,6 +43,6 @@ result-reveals-few-beside-paper =
         [one] Une seule personne a
        *[other] Seules { $count } personnes ont
     } utilisé l’un des deux modes de vote, en ligne ou sur papier. Les chiffres séparés pourraient révéler ce qui a été voté.
-result-reveals-alike = « { $title } » : tous les bulletins sont identiques, le résultat révèle donc le vote de chacun.
+result-reveals-alike = « { $title } » : tous les bulletins en ligne sont identiques, le résultat révèle donc le vote de chaque personne ayant voté en ligne.
 result-reveals-weights = « { $title } » : les totaux et les poids permettent à quiconque de déduire le vote d’au moins une personne.
 result-reveals-undecided = « { $title } » : les totaux et les poids pourraient révéler le vote de certaines personnes. La vérification n’a pas pu l’exclure.

@@ -17,7 +17,7 @@ use crate::context::Context;
 use crate::decisions::{awaited_step, note_what_striking_takes};
 use crate::disclosure::revealed;
 use crate::election::{NO_BACKUP, REVEALING_ROLL};
-use crate::exit::Result;
+use crate::exit::{CliError, Exit, Result};
 use crate::journey;
 use crate::local_time::format_relative;
 use crate::naming::managed;
@@ -26,6 +26,8 @@ use crate::requests::warn_of_unanswered;
 
 const SECOND_COUNT: &str = "the server was restored from a backup. If this election was already counted before that, cancel it instead: \
 comparing two results can reveal how people voted";
+const CLOSE_AGAIN: &str = "it is not known whether the election was closed: run the command again with --hold-revealing, so that a \
+result that reveals votes is not published unseen";
 const COUNT_AGAIN: Prompt = Prompt { warning: "A decryption cannot be undone.", ask: "Count it", ends_now: false };
 
 /// The arguments that all steps share.
@@ -229,6 +231,8 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
     let earliest = step.earliest_phase();
     let (election, waits_for) = match step.take(context, handle.clone(), before, asks).await {
         Ok(taken) => taken,
+        // Plain `close` would take its repetition for the consent to publish a result that is held.
+        Err(error) if closes && error.exit == Exit::Unknown => return Err(CliError { next: CLOSE_AGAIN.to_owned(), ..error }),
         Err(error) => return Err(journey::explain(error, &handle, earliest).await),
     };
     if announces_proxies {

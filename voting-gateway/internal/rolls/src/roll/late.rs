@@ -97,6 +97,9 @@ impl Rolls {
                         .to_owned(),
                 );
             }
+            0 if election.terms().allow_striking() => {
+                return refused("everyone on this list is already on the roll, or has been struck from it for good".to_owned());
+            }
             0 => return refused("everyone on this list is already on the roll".to_owned()),
             1..=MAX_LATE_VOTERS => {}
             more => return refused(format!("{more} voters are not on the roll; ask for {MAX_LATE_VOTERS} at a time")),

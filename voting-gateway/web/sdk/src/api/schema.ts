@@ -14813,7 +14813,7 @@ export interface components {
          * @description What is at risk, and why.
          * @enum {string}
          */
-        RiskKind: "few-ballots" | "few-voters" | "few-answers" | "small-group" | "few-in-group" | "no-group" | "out-of-reach" | "revealing" | "revealing-weights" | "open-ballot" | "few-candidates" | "reserved-seats" | "harder-majority";
+        RiskKind: "few-ballots" | "few-voters" | "few-answers" | "small-group" | "few-in-group" | "no-group" | "out-of-reach" | "revealing" | "revealing-weights" | "open-ballot" | "few-candidates" | "reserved-seats" | "harder-majority" | "namesake";
         /**
          * @description A set of permissions that an account can have.
          * @enum {string}

@@ -22,6 +22,7 @@ export const factsOf = (method: string): MethodFacts => FACTS_BY_NAME[method] ??
 export const formOf = (method: string): Form => factsOf(method).form;
 export const isPartyList = (method: string): boolean => factsOf(method).lists;
 export const mayShareRanks = (method: string): boolean => factsOf(method).equalRanks;
+export const transfersVotes = (method: string): boolean => formOf(method) === 'ranking' && !mayShareRanks(method);
 export const usesScores = (method: string): boolean => formOf(method) === 'scores';
 
 /** Whether a method supports a required majority and a turnout quorum. */

@@ -1,6 +1,6 @@
 import { useTranslations } from 'use-intl';
 import type { Contest } from 'voting-sdk/api/types';
-import { factsOf, hasThresholds } from 'voting-sdk/ballot/form';
+import { factsOf, hasThresholds, transfersVotes } from 'voting-sdk/ballot/form';
 import { rulesOf } from 'voting-sdk/bylaws/rulesOf';
 import { useMethodTitle } from '../../i18n/methods';
 import { isolate } from '../../ui/format';
@@ -25,9 +25,8 @@ export function RuleLines({ contest, withMethod, brief }: RuleLinesProps) {
   const isCountedOnce = hasThresholds(method) && !rulesOf(contest).method;
   const fails = ties === 'fail';
   const isYesOrNo = isMotion(options.map(({ name }) => name));
-  const { form, equalRanks } = factsOf(method);
   // Where votes are transferred, an order for ties also picks who is excluded.
-  const listed = form === 'ranking' && !equalRanks ? 'excluded' : 'listed';
+  const listed = transfersVotes(method) ? 'excluded' : 'listed';
   const tie = order ? listed : !fails ? 'lot' : isYesOrNo ? 'motion' : 'nobody';
   const needs = share ? t('needs', { share, motion: String(motion || isYesOrNo) }) : motion && t('moreFor');
   const ignoresBlank = contest.allow_blank && (majorityOf(contest)?.base ?? 'cast') === 'cast';

@@ -2,12 +2,13 @@
 import { type ReactNode, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Limit } from 'voting-sdk/bylaws/types';
+import { transfersVotes } from 'voting-sdk/ballot/form';
 import { Field } from '../../../ui/Field';
 import { NumberField, SelectField } from '../fields';
 import { MAX_SEATS } from '../methods';
 import type { OptionDraft, QuestionDraft } from '../model';
 import { relabelled } from './controls';
-import { isReservation, transfersVotes } from './document';
+import { isReservation } from './document';
 import type { ControlProps } from './parts';
 import { limitSlips } from './slips';
 import { useSlipText } from './useSlipText';

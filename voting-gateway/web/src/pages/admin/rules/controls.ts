@@ -1,10 +1,10 @@
 /** The small controls read and change parts of the rules. Whatever else a file has said stays as it is. */
-import { isPartyList } from 'voting-sdk/ballot/form';
+import { isPartyList, transfersVotes } from 'voting-sdk/ballot/form';
 import { isForPeopleOnLists } from 'voting-sdk/bylaws/cells';
 import type { Bar, Condition, TieStep } from 'voting-sdk/bylaws/types';
 import type { Labels, OptionDraft, QuestionDraft, RulesDraft } from '../model';
 import { COMPARISONS, type Comparison, readBar } from './bars';
-import { labelNames, reservedSeats, transfersVotes } from './document';
+import { labelNames, reservedSeats } from './document';
 
 type Ruled = Pick<QuestionDraft, 'method' | 'rules'>;
 

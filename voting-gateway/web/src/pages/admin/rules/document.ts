@@ -3,15 +3,13 @@
  * labels and people, so that they follow it. What rules mean is left to the gateway.
  */
 import type { Method } from 'voting-sdk/api/types';
-import { factsOf, isPartyList, usesScores } from 'voting-sdk/ballot/form';
+import { isPartyList, transfersVotes, usesScores } from 'voting-sdk/ballot/form';
 import { isForPeopleOnLists, isYesNo } from 'voting-sdk/bylaws/cells';
 import type { Bylaws, Condition, Labelled, Limit, TieStep } from 'voting-sdk/bylaws/types';
 import { newKey } from '../keys';
 import type { Labels, OptionDraft, QuestionDraft, RulesDraft } from '../model';
 
 type Ruled = Pick<QuestionDraft, 'method' | 'rules'>;
-
-export const transfersVotes = (method: Method): boolean => factsOf(method).form === 'ranking' && !factsOf(method).equalRanks;
 
 /** Whether the options are lists, and each of them has people. */
 export const hasPeople = ({ method, rules }: Ruled): boolean => isPartyList(method) && rules.lists !== undefined;

@@ -3,6 +3,7 @@
  * plain setting is used if it says the same, because released partners can read it.
  */
 import type { Condition, Measure, TieStep } from 'voting-sdk/bylaws/types';
+import { transfersVotes } from 'voting-sdk/ballot/form';
 import { optionsOf, tiesOf } from '../draft';
 import { supportedRules } from '../methods';
 import type { QuestionDraft } from '../model';
@@ -19,7 +20,7 @@ import {
   withCondition,
   withLastStep,
 } from './controls';
-import { documentOf, isMoreYesThanNo, transfersVotes } from './document';
+import { documentOf, isMoreYesThanNo } from './document';
 import { withoutRules } from './file';
 
 type Changes = Partial<QuestionDraft>;

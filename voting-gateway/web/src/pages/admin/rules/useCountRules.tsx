@@ -1,14 +1,14 @@
 /** The rules that say when a question is decided: the majority, the threshold, the quorum and ties. */
 import { useContext } from 'react';
 import { useTranslations } from 'use-intl';
-import { formOf, usesScores } from 'voting-sdk/ballot/form';
+import { formOf, transfersVotes, usesScores } from 'voting-sdk/ballot/form';
 import { canShuffle, decidesMotion } from '../draft';
 import { supportedRules } from '../methods';
 import { MajorityFields, useMeaning } from '../steps/MajorityFields';
 import { HasCastingVote, type QuestionFieldsProps } from '../steps/questionFields';
 import { QuorumFields, ThresholdFields } from './ConditionFields';
 import { type ConditionKind, givesSeatsToLists, isQuorum, isThreshold, partsOf, withCondition } from './controls';
-import { documentOf, transfersVotes } from './document';
+import { documentOf } from './document';
 import {
   earlierStagesOf,
   hasExcludingOrder,

@@ -2,13 +2,13 @@
 import { useContext } from 'react';
 import { useTranslations } from 'use-intl';
 import { MAX_ITEMS } from 'voting-sdk/api/limits';
-import { isPartyList } from 'voting-sdk/ballot/form';
+import { isPartyList, transfersVotes } from 'voting-sdk/ballot/form';
 import { isForPeopleOnLists } from 'voting-sdk/bylaws/cells';
 import type { Limit } from 'voting-sdk/bylaws/types';
 import type { RulesDraft } from '../model';
 import { InMeeting } from '../steps/questionFields';
 import { withoutLimit } from './controls';
-import { hasPeople, isReservation, transfersVotes } from './document';
+import { hasPeople, isReservation } from './document';
 import { LimitFields } from './LimitFields';
 import type { ControlProps } from './parts';
 import type { Rule } from './rule';
