@@ -10,7 +10,7 @@ use voting_api::codes::Code;
 use voting_api::full::{Fields, PaperStatus};
 use voting_core::election::{Phase, Precedence};
 use voting_core::entry::Wording;
-use voting_core::state::{ElectionState, PaperContest, PaperState};
+use voting_core::state::{Corrected, ElectionState, PaperContest, PaperState};
 use voting_gateway_accounts::auth::caller::Caller;
 use voting_gateway_base::limits::{MAX_UNCONFIRMED_VOTERS, page_len};
 use voting_gateway_base::problem::Problem;
@@ -140,8 +140,14 @@ impl PaperApi {
         let bytes = STANDARD.decode(&body.file);
         let bytes = bytes.map_err(|error| Problem::new(Code::InvalidRequest, format!("`file` is not Base64: {error}")))?;
         let scale = self.0.paper.scale(&election, body.contest).await;
-        let name = |option: u16| election.wording(&Wording::Option { question: body.contest, option }).map(str::to_owned);
-        let corrected: Vec<String> = (0..=u16::MAX).take(contest.options.len()).map_while(name).collect();
+        let mut corrected = Vec::new();
+        for Corrected { correction, .. } in election.corrections() {
+            if let Wording::Option { question, option } = *correction.place()
+                && question == body.contest
+            {
+                corrected.push((option, correction.corrected().to_owned()));
+            }
+        }
         let read = tokio::task::spawn_blocking(move || read_ballot_file(&contest, &corrected, &bytes, scale))
             .await
             .map_err(Problem::internal)?;

@@ -20,27 +20,34 @@ use voting_gateway_base::problem::Problem;
 use super::figures::{check_size, figures_model};
 
 /// Reads the ballots of a ranked question from a file in any known format. It blocks.
-/// `corrected` has the names of its options as they read now. The paper may have been printed before a correction, or after it.
-pub fn read_ballot_file(contest: &Contest, corrected: &[String], bytes: &[u8], scale: Scale) -> Result<BallotFileFigures, Problem> {
+/// `corrected` has each name that an option has been given since, the oldest first. The paper may have been printed with any.
+pub fn read_ballot_file(
+    contest: &Contest,
+    corrected: &[(u16, String)],
+    bytes: &[u8],
+    scale: Scale,
+) -> Result<BallotFileFigures, Problem> {
     if contest.method.form() != BallotForm::Ranking {
         return Err(unreadable(format!("`{}` is not a ranked question: enter the votes of each option", contest.title)));
     }
     if bytes.len() > MAX_BALLOT_FILE_BYTES {
         return Err(Problem::new(Code::BodyTooLarge, format!("a ballot file may have at most {MAX_BALLOT_FILE_BYTES} bytes")));
     }
-    let mut places = Vec::new();
-    let mut candidates = Vec::new();
-    let originals = contest.options.iter().map(|option| &option.name);
-    for (option, name) in (0..).zip(corrected).chain((0..).zip(originals)) {
-        if !contest.withdrawn.contains(&option) && !candidates.contains(name) {
-            places.push(Some(option));
-            candidates.push(name.clone());
-        }
-    }
-    let options = ReadOptions { method: Some(contest.method), candidates, ..ReadOptions::default() };
     let lines = lines_in_units(bytes, scale)?;
     let (bytes, units_each) = lines.as_ref().map_or((bytes, scale.one()), |lines| (lines.as_bytes(), 1));
     let hint = if scale == Scale::WHOLE { "" } else { "; votes with decimals need lines such as `12.5: Ada > Bob`" };
+    let mut options = ReadOptions { method: Some(contest.method), ..ReadOptions::default() };
+    let mut in_file = None;
+    if !corrected.is_empty() {
+        in_file = ballots::read(&mut Cursor::new(bytes), &options).ok().map(|file| file.candidates);
+    }
+    let mut places = Vec::new();
+    for option in (0..=u16::MAX).take(contest.options.len()).filter(|option| !contest.withdrawn.contains(option)) {
+        for name in spellings(contest, option, corrected, in_file.as_deref()) {
+            places.push(Some(option));
+            options.candidates.push(name.to_owned());
+        }
+    }
     let file = ballots::read(&mut Cursor::new(bytes), &options).map_err(|error| unreadable(explain(&error) + hint))?;
 
     let strangers: Vec<&str> = file.notes.iter().filter_map(stranger).collect();
@@ -61,6 +68,32 @@ pub fn read_ballot_file(contest: &Contest, corrected: &[String], bytes: &[u8], s
         ));
     }
     Ok(BallotFileFigures { figures: figures_model(&figures), notes })
+}
+
+/// Returns the names under which to look for an option. A table with a column for each candidate must have one for every such
+/// name, so those that are known not to be `in_file` are left out.
+fn spellings<'a>(contest: &'a Contest, option: u16, corrected: &'a [(u16, String)], in_file: Option<&[String]>) -> Vec<&'a str> {
+    let mut names: Vec<&str> = Vec::new();
+    let later = corrected.iter().rev().filter(|(place, _)| *place == option).map(|(_, name)| name);
+    for name in later.chain(contest.options.get(usize::from(option)).map(|original| &original.name)) {
+        if !names.iter().any(|known| is_same_name(known, name)) {
+            names.push(name);
+        }
+    }
+    let Some(in_file) = in_file else { return names };
+    let is_used = |name: &&str| in_file.iter().any(|found| is_same_name(found, name));
+    if names.iter().any(is_used) {
+        names.retain(is_used);
+    } else {
+        names.truncate(1);
+    }
+    names
+}
+
+/// The reader tells no names apart by their capitals, dots or spaces.
+fn is_same_name(one: &str, other: &str) -> bool {
+    let plain = |name: &str| name.to_lowercase().replace(['.', ' '], "");
+    plain(one) == plain(other)
 }
 
 /// Returns the name that the reader has dropped. A count of a file goes on without it, but a teller must not.
@@ -157,11 +190,14 @@ mod tests {
     #[test]
     fn a_corrected_name_counts_for_its_candidate_and_not_for_a_similar_one() {
         let contest = Contest::new("Chair", CountMethodId::InstantRunoff, ["Dana Roth", "Daniel Roth"]);
-        let corrected = ["Daniela Roth", "Daniel Roth"].map(str::to_owned);
+        let corrected = [(0, "Daniela Roth"), (0, "Dr Daniela Roth"), (1, "DANIEL ROTH")].map(|(at, name)| (at, name.to_owned()));
         let figures = |file: &str| read_ballot_file(&contest, &corrected, file.as_bytes(), Scale::WHOLE).unwrap().figures;
         let wanted = figures("2: Dana Roth\n1: Daniel Roth\n");
         assert_eq!(figures("2: Daniela Roth\n1: Daniel Roth\n"), wanted);
-        assert_eq!(figures("Daniela Roth,Daniel Roth\n1,\n1,\n,1\n"), wanted);
+        assert_eq!(figures("1: Dana Roth\n1: Dr Daniela Roth\n1: Daniel Roth\n"), wanted);
+        for name in ["Dana Roth", "Daniela Roth", "Dr Daniela Roth"] {
+            assert_eq!(figures(&format!("{name},Daniel Roth\n1,\n1,\n,1\n")), wanted, "{name}");
+        }
         assert_ne!(figures("3: Daniel Roth\n"), wanted);
     }
 
