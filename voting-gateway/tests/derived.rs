@@ -521,7 +521,7 @@ async fn rounds_from_before_and_after_a_restore_stay_linked_to_their_election() 
     let path = format!("/elections/{}", election.id());
     let record_restore = async || {
         let draft = synod.gateway.draft(&synod.admin, |_| {}).await;
-        let restore = Act::Restore { copied_at: "2020-01-01T08:00:00Z".parse().unwrap(), waited: false, until: None };
+        let restore = Act::Restore { copied_at: synod.gateway.network.clock().now(), waited: false, until: None };
         synod.gateway.act(draft.parse().unwrap(), restore).await;
     };
     let before = opened(&synod, &run_off(&synod, &election, 0).await).await;

@@ -13,6 +13,8 @@ use std::ops::Range;
 
 use voting_core::ids::{Digest, ElectionId, PartitionId};
 
+use crate::ledger::Ledgers;
+
 /// Where the mark is. An older election's id has it by chance once in four billion.
 const MARK: Range<usize> = 6..10;
 
@@ -21,6 +23,22 @@ pub fn marked(lasting: &[u8; 32], chain: PartitionId, mut random: [u8; 16]) -> E
     let mac = mac(lasting, &random);
     random[MARK].copy_from_slice(&mac[MARK]);
     ElectionId::on_chain(chain, random)
+}
+
+/// Returns the id that a run-off, a replacement or a by-election has, or would get now, given its `plain` one.
+///
+/// Voters' devices and a partner may still know an election that a restore has lost, and would take a new one with its id for a forged
+/// history. So each restore leads to a further id, and the first of them that the ledger has is the election's.
+pub fn despite_restores(lasting: &[u8; 32], ledgers: &Ledgers, plain: ElectionId) -> ElectionId {
+    let mut id = plain;
+    for time in ledgers.restore_times(plain).iter() {
+        if ledgers.chains().election(id).is_some() {
+            break;
+        }
+        let Digest(hash) = Digest::of_parts("voting/after-restore/v1", &[lasting, &plain.0, &time.as_millis().to_be_bytes()]);
+        id = marked(lasting, PartitionId::of_election(plain), std::array::from_fn(|at| hash[at]));
+    }
+    id
 }
 
 pub(super) fn is_marked(lasting: &[u8; 32], id: ElectionId) -> bool {

@@ -12,7 +12,7 @@ use voting_gateway_base::store::{RecordKind, was_written};
 use zeroize::Zeroizing;
 
 use super::cache::KnownSecrets;
-use super::ids::{is_marked, marked};
+use super::ids::{despite_restores, is_marked, marked};
 use super::secret::ElectionSecret;
 use crate::ledger::Ledgers;
 
@@ -46,7 +46,7 @@ impl Keyring {
     pub fn derived_id(&self, purpose: &'static str, earlier: ElectionId, attempt: u16) -> ElectionId {
         let (lasting, chain) = (&self.known.lasting, PartitionId::of_election(earlier));
         let digest = Digest::of_parts(purpose, &[lasting.as_slice(), earlier.0.as_slice(), attempt.to_be_bytes().as_slice()]);
-        self.ledgers.id_despite_restores(lasting, marked(lasting, chain, ElectionId::derived(chain, digest).0))
+        despite_restores(lasting, &self.ledgers, marked(lasting, chain, ElectionId::derived(chain, digest).0))
     }
 
     /// Whether an election has a secret of its own, or had one.

@@ -15,13 +15,14 @@ use voting_core::ids::{BallotHash, Digest, ElectionId, Height, PartitionId};
 use voting_core::receipt::BlockReceipts;
 use voting_core::seams::Clock;
 use voting_core::state::ElectionState;
+use voting_core::time::Timestamp;
 use voting_gateway_base::problem::Problem;
 
 use super::caches::{MAX_RECEIPT_BLOCKS, MAX_REPLACEMENT_COUNTS, MAX_SUBMITTED_BALLOTS, SubmittedBallot, UnrecordedBallots};
 use super::chains::Chains;
 use super::copy_progress::CopyProgress;
-use super::derived_ids::RestoreTimes;
 use super::privacy::Privacy;
+use super::restore_times::RestoreTimes;
 use super::visibility::{is_visible, unknown_election};
 
 /// The ledgers of all chains, and the only keys with which this gateway signs entries.
@@ -45,7 +46,7 @@ pub struct Ledgers {
     pub(super) act_locks: Mutex<BTreeMap<PartitionId, Arc<tokio::sync::Mutex<()>>>>,
     /// The continuous copy, if this server has one.
     pub(super) copy: parking_lot::RwLock<Option<Arc<dyn CopyProgress>>>,
-    pub(super) restore_times: Mutex<RestoreTimes>,
+    restore_times: RestoreTimes,
     privacy: Arc<Privacy>,
 }
 
@@ -86,7 +87,7 @@ impl Ledgers {
             replacement_counts: tokio::sync::Mutex::new(LruCache::sparse(MAX_REPLACEMENT_COUNTS)),
             act_locks: Mutex::default(),
             copy: parking_lot::RwLock::default(),
-            restore_times: Mutex::default(),
+            restore_times: RestoreTimes::default(),
             privacy: Arc::new(privacy),
         }
     }
@@ -118,6 +119,11 @@ impl Ledgers {
 
     pub const fn ballot_wait(&self) -> Duration {
         self.waits.ballot
+    }
+
+    /// Returns when an election's chain was restored. The others are left out, because a gateway may be behind on them.
+    pub(crate) fn restore_times(&self, election: ElectionId) -> Arc<[Timestamp]> {
+        self.restore_times.of(PartitionId::of_election(election), &self.chains.of(election).replica.state())
     }
 
     /// Returns a meeting's votes as they are now. Other elections have none.

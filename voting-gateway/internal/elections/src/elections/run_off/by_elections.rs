@@ -11,7 +11,7 @@ use voting_core::election::Phase;
 use voting_core::ids::{Digest, ElectionId, PartitionId};
 use voting_core::state::{ElectionState, LedgerState, Position};
 use voting_gateway_base::problem::Problem;
-use voting_gateway_ledger::keyring::ids::marked;
+use voting_gateway_ledger::keyring::ids::{despite_restores, marked};
 
 use super::rounds::RunOffs;
 use crate::elections::disclosure::Memo;
@@ -206,7 +206,7 @@ impl RunOffs<'_> {
         let Digest(hash) =
             Digest::of_parts("voting/vacancy/v1", &[self.secret, &first.0, &attempt.to_be_bytes(), &post.to_be_bytes()]);
         let plain = marked(self.secret, PartitionId::of_election(first), std::array::from_fn(|at| hash[at]));
-        self.ledgers.id_despite_restores(self.secret, plain)
+        despite_restores(self.secret, self.ledgers, plain)
     }
 }
 

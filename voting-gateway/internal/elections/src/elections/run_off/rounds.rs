@@ -9,7 +9,7 @@ use voting_core::election::Phase;
 use voting_core::entry::Wording;
 use voting_core::ids::{Digest, ElectionId, PartitionId};
 use voting_core::state::{ElectionState, LedgerState, Record};
-use voting_gateway_ledger::keyring::ids::marked;
+use voting_gateway_ledger::keyring::ids::{despite_restores, marked};
 use voting_gateway_ledger::ledger::Ledgers;
 use voting_gateway_ledger::ledger::visibility::is_listed;
 use voting_gateway_rolls::roll::Lineage;
@@ -273,7 +273,7 @@ impl<'a> RunOffs<'a> {
         if self.ledgers.chains().election(older).is_some() {
             return older;
         }
-        self.ledgers.id_despite_restores(self.secret, marked(self.secret, chain, seed))
+        despite_restores(self.secret, self.ledgers, marked(self.secret, chain, seed))
     }
 }
 
