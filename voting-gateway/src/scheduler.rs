@@ -101,7 +101,7 @@ async fn run_due_steps(state: &GatewayState, chain: Arc<Chain>, mut stop: watch:
 }
 
 /// Takes a step. Returns false if it needs an order or a decision that nobody has given.
-async fn take(state: &GatewayState, election: ElectionId, step: Step) -> Result<bool, Problem> {
+pub(crate) async fn take(state: &GatewayState, election: ElectionId, step: Step) -> Result<bool, Problem> {
     match step {
         Step::Enter(Phase::Open) => open(state, election).await?,
         Step::Enter(Phase::Published) => return publish(state, election).await,
@@ -139,7 +139,7 @@ async fn open(state: &GatewayState, id: ElectionId) -> Result<(), Problem> {
 
 /// A step that an election's own rules call for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Step {
+pub(crate) enum Step {
     Enter(Phase),
     CertifyResult,
     /// The count may have finished after the request to close had ended.
@@ -197,58 +197,13 @@ fn due_step(election: &ElectionState, now: Timestamp) -> Option<Step> {
 #[cfg(test)]
 #[allow(clippy::unwrap_used)]
 mod tests {
-    use voting_api::{NewCorrection, NewRunOff, RunOffKeep};
-    use voting_client::{Choice, Draft, Question};
     use voting_core::ballot::Selection;
     use voting_core::codec::Canonical as _;
-    use voting_core::count::RequiredMajority;
-    use voting_core::count::bylaws::Bylaws;
     use voting_core::election::ElectionDefinition;
-    use voting_core::entry::Wording;
     use voting_core::testing::chain::definition;
     use voting_core::testing::sealed::SealedChain;
-    use voting_gateway_elections::elections::phases::Publish;
 
     use super::*;
-    use crate::assembly::Server;
-
-    #[tokio::test(flavor = "multi_thread")]
-    async fn a_run_off_that_gives_somebody_a_second_office_is_not_published() {
-        let server = Server::builder().start().await.unwrap();
-        let mut one_office = Bylaws::default();
-        one_office.one_office = true;
-        let chair = Question::choose_one("Chair", ["Ada", "Bob", "Cyd"]).required(RequiredMajority::SIMPLE);
-        let clerk = Question::choose_one("Clerk", ["Dee", "Eve", "Fay"]).required(RequiredMajority::SIMPLE).rules(&one_office);
-        let first = server.office().create(Draft::new("Officers").question(chair).question(clerk)).await.unwrap();
-        first.enrol(["ann@example.org", "ben@example.org", "cem@example.org"]).await.unwrap();
-        first.open().await.unwrap();
-        for (link, names) in first.invitations().await.unwrap().iter().zip([["Ada", "Dee"], ["Bob", "Eve"], ["Cyd", "Fay"]]) {
-            server.voter(link).await.unwrap().cast(names.map(Choice::one)).await.unwrap();
-        }
-        let state = server.gateway();
-        let count = async |id: ElectionId| state.elections.close(&state.ledgers.current(id).unwrap(), Publish::No).await.unwrap();
-        count(first.id()).await;
-        assert!(publish(state, first.id()).await.unwrap());
-
-        let mut run_offs = Vec::new();
-        for (contest, name) in [(0, "Ada"), (1, "Dee")] {
-            let draft = first.run_off(&NewRunOff { contest, keep: RunOffKeep::All, title: None }).await.unwrap();
-            let run_off = server.office().election(draft.election.id);
-            run_off.open().await.unwrap();
-            for link in run_off.invitations().await.unwrap() {
-                server.voter(&link).await.unwrap().cast([Choice::one(name)]).await.unwrap();
-            }
-            run_offs.push(run_off);
-        }
-        run_offs[1].correct(&NewCorrection::new(Wording::Option { question: 0, option: 0 }, "Ada")).await.unwrap();
-        for run_off in &run_offs {
-            count(run_off.id()).await;
-        }
-        for (run_off, is_published) in run_offs.iter().zip([true, false]) {
-            assert_eq!(take(state, run_off.id(), Step::Enter(Phase::Published)).await.unwrap(), is_published);
-        }
-        server.shutdown().await.unwrap();
-    }
 
     /// A sealed election with fixed times that is counted, and in which voters have marked these options.
     fn counted(marks: &[u16]) -> SealedChain {

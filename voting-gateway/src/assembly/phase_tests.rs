@@ -1,10 +1,10 @@
 //! Requests that race for an election's phases, on a real server.
 
 use voting_api::codes::Code;
-use voting_api::{NewCorrection, PartnerName, RulesDocument, ServerReason};
+use voting_api::{NewCorrection, NewRunOff, PartnerName, RulesDocument, RunOffKeep, ServerReason};
 use voting_client::{Choice, Draft, Question};
-use voting_core::count::Edition;
 use voting_core::count::bylaws::{Bylaws, Labelled, Limit};
+use voting_core::count::{Edition, RequiredMajority};
 use voting_core::crypto::SigningKey;
 use voting_core::election::{CountMethodId, NEWEST_FORMAT, Phase, Secrecy, Trustee, Trustees};
 use voting_core::entry::{Act, Wording};
@@ -13,6 +13,7 @@ use voting_gateway_elections::elections::phases::Publish;
 use voting_gateway_elections::partner::PairingRecord;
 
 use super::Server;
+use crate::scheduler::{Step, take};
 use crate::state::GatewayState;
 
 #[tokio::test(flavor = "multi_thread")]
@@ -187,5 +188,43 @@ async fn a_replacement_does_not_get_the_id_of_one_that_a_restore_may_have_lost()
     let restore = Act::Restore { copied_at: "2020-01-01T08:00:00Z".parse().unwrap(), waited: false, until: None };
     state.ledgers.act(election.id(), restore).await.unwrap();
     assert_ne!(next_id(), lost);
+    server.shutdown().await.unwrap();
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn the_scheduler_publishes_no_run_off_that_gives_somebody_a_second_office() {
+    let server = Server::builder().start().await.unwrap();
+    let mut one_office = Bylaws::default();
+    one_office.one_office = true;
+    let chair = Question::choose_one("Chair", ["Ada", "Bob", "Cyd"]).required(RequiredMajority::SIMPLE);
+    let clerk = Question::choose_one("Clerk", ["Dee", "Eve", "Fay"]).required(RequiredMajority::SIMPLE).rules(&one_office);
+    let first = server.office().create(Draft::new("Officers").question(chair).question(clerk)).await.unwrap();
+    first.enrol(["ann@example.org", "ben@example.org", "cem@example.org"]).await.unwrap();
+    first.open().await.unwrap();
+    for (link, names) in first.invitations().await.unwrap().iter().zip([["Ada", "Dee"], ["Bob", "Eve"], ["Cyd", "Fay"]]) {
+        server.voter(link).await.unwrap().cast(names.map(Choice::one)).await.unwrap();
+    }
+    let state = server.gateway();
+    let count = async |id: ElectionId| state.elections.close(&state.ledgers.current(id).unwrap(), Publish::No).await.unwrap();
+    count(first.id()).await;
+    assert!(take(state, first.id(), Step::Enter(Phase::Published)).await.unwrap());
+
+    let mut run_offs = Vec::new();
+    for (contest, name) in [(0, "Ada"), (1, "Dee")] {
+        let draft = first.run_off(&NewRunOff { contest, keep: RunOffKeep::All, title: None }).await.unwrap();
+        let run_off = server.office().election(draft.election.id);
+        run_off.open().await.unwrap();
+        for link in run_off.invitations().await.unwrap() {
+            server.voter(&link).await.unwrap().cast([Choice::one(name)]).await.unwrap();
+        }
+        run_offs.push(run_off);
+    }
+    run_offs[1].correct(&NewCorrection::new(Wording::Option { question: 0, option: 0 }, "Ada")).await.unwrap();
+    for run_off in &run_offs {
+        count(run_off.id()).await;
+    }
+    for (run_off, is_published) in run_offs.iter().zip([true, false]) {
+        assert_eq!(take(state, run_off.id(), Step::Enter(Phase::Published)).await.unwrap(), is_published);
+    }
     server.shutdown().await.unwrap();
 }

@@ -5,7 +5,7 @@ use std::hash::{BuildHasher as _, RandomState};
 
 use indexmap::IndexMap;
 
-use super::people::MAX_COLUMNS;
+use super::people::headings::MAX_COLUMNS;
 use super::people::headings::names_a_place;
 use super::plan::{Layout, Plan};
 use super::sheet::Sheet;

@@ -8,8 +8,7 @@ use std::collections::HashMap;
 use voting_count::MAX_OPTIONS;
 
 use super::contests::{Contests, is_a_place, names_a_contest};
-use super::people::MAX_COLUMNS;
-use super::people::headings::{is_a_row_detail, names_a_list, names_a_station, names_part_of_a_name};
+use super::people::headings::{MAX_COLUMNS, is_a_row_detail, names_a_list, names_a_station, names_part_of_a_name};
 use super::vocabulary::folded;
 use crate::ballots::answers::side;
 use crate::ballots::words::has_word;

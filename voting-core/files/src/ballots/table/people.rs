@@ -10,7 +10,9 @@ use voting_count::RankedBallot;
 use voting_count::bylaws::Labelled;
 use voting_count::ranking::{Ranking, RankingWriter};
 
-pub(crate) use self::headings::{MAX_TITLE_ROWS, by_position, list_column, name_columns, names_a_person, note_on_order};
+pub(crate) use self::headings::{
+    MAX_COLUMNS, MAX_TITLE_ROWS, by_position, list_column, name_columns, names_a_person, note_on_order,
+};
 pub(super) use self::headings::{are_parts_of_a_name, describes_a_person, names_a_family, names_a_list, names_a_station};
 use self::headings::{counts_people, identity_column, position_column};
 use self::left_out::LeftOut;
@@ -36,8 +38,6 @@ use crate::table::{Row, Table};
 
 /// Most words for blank and spoilt ballots that get a note each.
 const MAX_NOTES: usize = 20;
-/// Most columns of a table of people or labels. Each is looked at in every row, however short the rows are.
-pub(crate) const MAX_COLUMNS: usize = 100;
 
 /// The headings of such a table, and the columns that say whom a row is about.
 pub(crate) struct Columns<'a> {

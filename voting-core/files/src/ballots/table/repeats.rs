@@ -11,13 +11,15 @@ use indexmap::IndexSet;
 use super::account::Account;
 use super::contests::Contests;
 use super::groups::{Groups, shortened};
-use super::people::headings::{describes_a_person, is_a_row_detail, may_name_a_home, names_a_place, names_part_of_a_name};
-use super::people::{MAX_COLUMNS, names_a_family, names_a_list, names_a_person};
+use super::people::headings::{
+    MAX_COLUMNS, describes_a_person, is_a_row_detail, may_name_a_home, names_a_family, names_a_list, names_a_person, names_a_place,
+    names_part_of_a_name,
+};
 use super::plan::Plan;
 use super::sheet::Sheet;
 use super::subtotals::MAX_LABELS;
-use super::totals::{self, VOTES, names_votes};
-use super::vocabulary::{folded, is_sum_word, may_be_a_name};
+use super::totals::{self, names_votes};
+use super::vocabulary::{VOTES, folded, is_sum_word, may_be_a_name};
 use crate::ballots::names::key;
 use crate::ballots::words::non_vote;
 use crate::ballots::{Advice, ReadError, ReadOptions, Reason, Setting};

@@ -10,9 +10,8 @@ use voting_count::MAX_OPTIONS;
 
 use super::account::Account;
 use super::states::OBJECTIONS;
-use super::totals::VOTES;
 use super::vocabulary::{
-    describes_the_vote, folded, is_figure_or_answer, is_remainder, is_sum_word, is_summary_label, may_be_a_name, says_absent,
+    VOTES, describes_the_vote, folded, is_figure_or_answer, is_remainder, is_sum_word, is_summary_label, may_be_a_name, says_absent,
 };
 use crate::ballots::answers::{Side, side};
 use crate::ballots::irregular::is_pool;

@@ -8,12 +8,10 @@ use std::collections::{HashMap, HashSet};
 use super::cells;
 use super::people::{describes_a_person, names_a_station};
 use super::sheet::Row;
-use super::vocabulary::{Heading, OUTCOMES, folded, is_share_word, is_sum_word};
+use super::vocabulary::{Heading, OUTCOMES, VOTES, folded, is_share_word, is_sum_word};
 use crate::ballots::{Advice, ReadError, Setting, listed};
 use crate::blt::clip;
 
-/// Words for votes. The German one also ends compounds.
-pub(super) const VOTES: [&str; 7] = ["votes", "ballots", "stimmen", "voix", "votos", "voti", "stemmen"];
 /// Ways of voting, which offices report in columns of their own.
 const CHANNELS: [&str; 16] = [
     "postal",

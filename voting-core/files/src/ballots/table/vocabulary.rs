@@ -1,7 +1,9 @@
 //! The vocabulary of headings and cells in ballot exports, in several languages.
 
-use super::totals::VOTES;
 pub(super) use crate::ballots::words::{Answer, answer, folded, is_invisible, says_invalid};
+
+/// Words for votes. The German one also ends compounds.
+pub(super) const VOTES: [&str; 7] = ["votes", "ballots", "stimmen", "voix", "votos", "voti", "stemmen"];
 
 /// A word of a heading, or a number in it.
 #[derive(Debug, Clone, PartialEq, Eq)]

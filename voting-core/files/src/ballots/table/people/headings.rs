@@ -10,6 +10,8 @@ use crate::ballots::words::has_word;
 use crate::blt::clip;
 use crate::table::{Row, Table};
 
+/// Most columns of a table of people or labels. Each is looked at in every row, however short the rows are.
+pub(crate) const MAX_COLUMNS: usize = 100;
 /// The rows among which the headings are looked for.
 pub(crate) const MAX_TITLE_ROWS: usize = 20;
 /// Headings above the names of lists, folded.

@@ -3,8 +3,7 @@
 //! Either mistake can change the winner. So a guess is named in a note, and refused where the numbers speak against it.
 
 use super::super::people::names_a_station;
-use super::super::totals::VOTES;
-use super::super::vocabulary::{Heading, ends_like_a_share, folded, names_a_weight};
+use super::super::vocabulary::{Heading, VOTES, ends_like_a_share, folded, names_a_weight};
 use super::{Layout, Table, distinct};
 use crate::ballots::{Advice, Note, ReadError, Setting, listed};
 use crate::blt::clip;
