@@ -1,1 +1,0 @@
-import{ft as e,rn as t,wn as n}from"./application-B38IDnuK.js";import"./index-C4QSDW5Z.js";/* empty css              */import{t as r}from"./BackupSetup-BT06qECk.js";var i=n();function a(){let n=t();return(0,i.jsx)(e,{title:n(`start.steps.backup.name`),lead:n(`start.steps.backup.lead`),children:(0,i.jsx)(r,{})})}export{a as default};

@@ -1,1 +1,0 @@
-import{Kt as e,wn as t}from"./application-B38IDnuK.js";var n=t();function r({confirm:t,back:r,mutation:i,onBack:a}){return(0,n.jsxs)(n.Fragment,{children:[(0,n.jsx)(e,{variant:`primary`,busy:i.isPending,onClick:()=>i.mutate(),children:t}),(0,n.jsx)(e,{onClick:a,children:r})]})}export{r as t};

@@ -1,1 +1,0 @@
-import{rn as e,wn as t}from"./application-B38IDnuK.js";var n=t();function r({name:t}){let r=e(`sealed`);return(0,n.jsx)(`p`,{className:`stub-verified small`,children:r(`confirmed`,{name:t})})}export{r as default};

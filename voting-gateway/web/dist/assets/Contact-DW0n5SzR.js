@@ -1,1 +1,0 @@
-import{rn as e,wn as t}from"./application-B38IDnuK.js";var n=t();function r({name:t}){let r=e(`signIn`),i=/^https:\/\/\S+$/.test(t)?t:/^[^\s@:]+@[^\s@]+$/.test(t)?`mailto:${t}`:void 0;return(0,n.jsxs)(`p`,{children:[r(`contact`),` `,i?(0,n.jsx)(`a`,{href:i,children:t}):(0,n.jsx)(`strong`,{children:t})]})}export{r as t};

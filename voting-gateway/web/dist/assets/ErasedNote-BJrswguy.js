@@ -1,1 +1,0 @@
-import{At as e,at as t,rn as n,wn as r}from"./application-B38IDnuK.js";var i=r();function a({at:r}){let a=n(`erased`);return(0,i.jsx)(`p`,{className:`muted`,children:a(`note`,{at:e(r,t())})})}export{a as default};

@@ -1,1 +1,0 @@
-import{Wt as e,rn as t,wn as n}from"./application-B38IDnuK.js";var r=n();function i({fate:n,isOwn:i}){let a=t(`fate`),o=a.has(`${n}.title`)?n:`other`,s=i&&(o===`replaced-elsewhere`||o===`left-sealed`)?`own.${o}`:o;return(0,r.jsx)(e,{tone:`warning`,title:a(`${s}.title`),urgent:!0,children:(0,r.jsx)(`p`,{children:a(`${s}.body`)})})}export{i as default};

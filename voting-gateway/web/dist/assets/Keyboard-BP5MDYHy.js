@@ -1,1 +1,0 @@
-import{ft as e,rn as t,wn as n}from"./application-B38IDnuK.js";import r from"./ShortcutTable-aU-rIVbM.js";var i=n();function a(){let n=t(`keyboard`);return(0,i.jsx)(e,{title:n(`title`),lead:n(`lead`),narrow:!0,children:(0,i.jsx)(r,{})})}export{a as default};

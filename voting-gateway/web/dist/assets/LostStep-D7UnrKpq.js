@@ -1,1 +1,0 @@
-import{Wt as e,rn as t,wn as n}from"./application-B38IDnuK.js";var r=n();function i({step:n}){let i=t(`restore.step`);return(0,r.jsx)(e,{tone:`warning`,title:i(`${n}Title`),urgent:!0,children:(0,r.jsx)(`p`,{children:i(n)})})}export{i as default};

@@ -1,1 +1,0 @@
-import{Kt as e,ft as t,rn as n,wn as r}from"./application-B38IDnuK.js";import i from"./MissingNotice-CX6Yaz4P.js";var a=r();function o({ballot:r,onAgain:o}){let s=n();return(0,a.jsxs)(t,{title:s(`receipt.lostTitle`),mark:`danger`,narrow:!0,children:[(0,a.jsx)(i,{ballot:r}),(0,a.jsx)(`div`,{children:(0,a.jsx)(e,{onClick:o,children:s(`check.again`)})})]})}export{o as default};

@@ -1,1 +1,0 @@
-import{Wt as e,rn as t,wn as n}from"./application-B38IDnuK.js";var r=n();function i({of:n}){let i=t(`access.noStorage`);return(0,r.jsx)(`div`,{className:`no-print`,children:(0,r.jsx)(e,{tone:`warning`,title:i(`${n}.title`),children:(0,r.jsx)(`p`,{children:i(`${n}.body`)})})})}export{i as default};

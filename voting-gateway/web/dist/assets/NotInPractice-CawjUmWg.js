@@ -1,1 +1,0 @@
-import{ft as e,rn as t,wn as n}from"./application-B38IDnuK.js";import{r}from"./place-D2t7QJ-A.js";var i=n();function a(){let n=t(`desk.practice`);return(0,i.jsx)(e,{title:n(`nothingNew.title`),lead:n(`nothingNew.lead`),narrow:!0,children:(0,i.jsx)(`p`,{children:(0,i.jsx)(`a`,{href:`${r}/`,children:n(`toRealSite`)})})})}export{a as default};

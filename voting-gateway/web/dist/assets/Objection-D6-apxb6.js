@@ -1,1 +1,0 @@
-import{helper_r as e}from"./index-C4QSDW5Z.js";import{Tn as t}from"./application-B38IDnuK.js";var n=e(t(),1),r=(0,n.createContext)(null);function i(){let e=(0,n.useContext)(r);return(0,n.useLayoutEffect)(()=>(e?.(1),()=>e?.(-1)),[e]),null}export{r as n,i as t};

@@ -1,1 +1,0 @@
-import{Ut as e,fn as t,rn as n,wn as r}from"./application-B38IDnuK.js";var i=r();function a(){let r=n(`receipt`),{data:a,isPending:o}=t(e);return o?null:(0,i.jsx)(`p`,{children:r(a?.single_server?`oneOperator`:`someOperators`)})}export{a as t};

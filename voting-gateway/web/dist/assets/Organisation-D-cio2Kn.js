@@ -1,1 +1,0 @@
-import{ft as e,rn as t,wn as n}from"./application-B38IDnuK.js";import{t as r}from"./OrganisationForm-BqsKcSZ-.js";var i=n();function a(){let n=t();return(0,i.jsx)(e,{title:n(`organisation.title`),lead:n(`organisation.lead`),narrow:!0,children:(0,i.jsx)(r,{})})}export{a as default};

@@ -1,1 +1,0 @@
-import{Wt as e,rn as t,wn as n}from"./application-B38IDnuK.js";var r=n();function i({awaited:n}){let i=t(`paper.wait`);return(0,r.jsx)(e,{title:i(`title`),children:(0,r.jsx)(`p`,{role:`status`,children:i(n)})})}export{i as default};

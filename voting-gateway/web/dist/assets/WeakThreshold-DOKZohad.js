@@ -1,1 +1,0 @@
-import{Wt as e,rn as t,wn as n}from"./application-B38IDnuK.js";import{$ as r}from"./ballot-JnGmjLuI.js";var i=n();function a({threshold:n,trustees:a}){let o=t(`election.secrecy`);return r({sealing:{threshold:n,trustees:a}})?(0,i.jsx)(e,{tone:`warning`,children:(0,i.jsx)(`p`,{children:o(`weak`)})}):null}export{a as t};

@@ -1,0 +1,1 @@
+export{default}from"./chair.en-42568947.js"

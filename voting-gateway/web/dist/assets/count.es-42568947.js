@@ -1,0 +1,1 @@
+export{default}from"./count.en-42568947.js"

@@ -1,1 +1,0 @@
-export{default}from"./decisions.en-2dcfe2c8.js"

@@ -1,0 +1,1 @@
+export{default}from"./decisions.en-42568947.js"

@@ -1,1 +1,0 @@
-export{default}from"./desk.en-2dcfe2c8.js"

@@ -1,0 +1,1 @@
+export{default}from"./desk.en-42568947.js"

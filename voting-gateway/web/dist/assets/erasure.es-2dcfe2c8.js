@@ -1,1 +1,0 @@
-export{default}from"./erasure.en-2dcfe2c8.js"

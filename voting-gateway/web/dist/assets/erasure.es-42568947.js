@@ -1,0 +1,1 @@
+export{default}from"./erasure.en-42568947.js"

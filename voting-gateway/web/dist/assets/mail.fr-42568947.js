@@ -1,0 +1,1 @@
+export{default}from"./mail.en-42568947.js"

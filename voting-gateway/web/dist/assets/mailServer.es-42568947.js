@@ -1,0 +1,1 @@
+export{default}from"./mailServer.en-42568947.js"

@@ -1,0 +1,1 @@
+export{default}from"./members.en-42568947.js"

@@ -1,0 +1,1 @@
+export{default}from"./network.en-42568947.js"

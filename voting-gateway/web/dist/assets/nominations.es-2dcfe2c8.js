@@ -1,1 +1,0 @@
-export{default}from"./nominations.en-2dcfe2c8.js"

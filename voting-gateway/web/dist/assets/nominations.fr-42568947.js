@@ -1,0 +1,1 @@
+export{default}from"./nominations.en-42568947.js"

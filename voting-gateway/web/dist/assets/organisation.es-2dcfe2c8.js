@@ -1,1 +1,0 @@
-export{default}from"./organisation.en-2dcfe2c8.js"

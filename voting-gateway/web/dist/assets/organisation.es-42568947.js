@@ -1,0 +1,1 @@
+export{default}from"./organisation.en-42568947.js"

@@ -1,0 +1,1 @@
+export{default}from"./paper.en-42568947.js"

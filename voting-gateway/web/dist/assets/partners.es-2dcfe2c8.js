@@ -1,1 +1,0 @@
-export{default}from"./partners.en-2dcfe2c8.js"

@@ -1,0 +1,1 @@
+export{default}from"./partners.en-42568947.js"

@@ -1,0 +1,1 @@
+export{default}from"./remedies.en-42568947.js"

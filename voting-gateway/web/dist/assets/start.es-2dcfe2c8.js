@@ -1,1 +1,0 @@
-export{default}from"./start.en-2dcfe2c8.js"

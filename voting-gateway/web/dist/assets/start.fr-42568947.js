@@ -1,0 +1,1 @@
+export{default}from"./start.en-42568947.js"

@@ -1,1 +1,0 @@
-export{default}from"./trusteeMail.en-2dcfe2c8.js"

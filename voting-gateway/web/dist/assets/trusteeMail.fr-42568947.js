@@ -1,0 +1,1 @@
+export{default}from"./trusteeMail.en-42568947.js"

@@ -1,1 +1,0 @@
-import{o as e}from"./settings-Bfg9hcBt.js";import{dt as t}from"./ballot-JnGmjLuI.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};

@@ -1,1 +1,0 @@
-export{default}from"./webhooks.en-2dcfe2c8.js"

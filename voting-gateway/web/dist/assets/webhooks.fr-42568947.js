@@ -1,0 +1,1 @@
+export{default}from"./webhooks.en-42568947.js"
