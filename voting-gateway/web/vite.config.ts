@@ -162,7 +162,7 @@ export default defineConfig({
             // Everything from verifying the election to showing the receipt. It loads beside the election's proof.
             { name: 'casting', test: /\/src\/(ballot\/(definition|receipt|strict)|vote\/open|pages\/(Receipt|vote\/(CastProgress|OwnFate)))\./ },
             // Each chunk costs every visitor a line in the table of routes, and these are tiny and mostly needed together.
-            { name: 'facts', test: /\/src\/pages\/(elections\/(FrozenRoll|RollExtensions|WithdrawnOptions)|paper\/index|sealed\/(index|sealing\.ts))|\/src\/services\/(results|secrecy)\.ts/ },
+            { name: 'facts', test: /\/src\/pages\/(elections\/(FrozenRoll|RollExtensions|WithdrawnOptions)|paper\/index|sealed\/(index|sealing\.ts))|\/src\/(services\/(results|secrecy)|app\/phaseUpdates)\.ts/ },
             { name: 'files', test: /\/src\/pages\/files\/(index|LinkedText|links)\.tsx?$/ },
             { name: 'mistakes', test: /\/src\/pages\/(cancelled\/index|mistakes\/words)\.tsx?$/ },
             { name: 'outcome', test: /\/src\/(i18n\/inLanguage|pages\/(result\/(outcome|hands)|meeting\/(business|Declared|titles|outcome)))\.tsx?$/ },

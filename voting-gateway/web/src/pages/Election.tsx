@@ -4,7 +4,7 @@ import { useTranslations } from 'use-intl';
 import { Link, Redirect, useParams } from 'wouter';
 import '../styles/elections.css';
 import type { Contest, Election as ElectionModel } from 'voting-sdk/api/types';
-import { useRefetchOnChange } from '../app/electionUpdates';
+import { useRefetchOnChange } from '../app/phaseUpdates';
 import { currentContests } from 'voting-sdk/api/elections';
 import { electionQuery } from '../services/elections';
 import { Details } from '../ui/Details';

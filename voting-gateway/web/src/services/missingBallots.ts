@@ -42,3 +42,7 @@ export async function findMissing(receipt: Receipt): Promise<MissingBallot | nul
   // The proof names the ballot. The other fields of a saved file may say anything.
   return (await isKnown(check.ballotHash)) ? null : { receipt, restore, lacksElection };
 }
+
+export async function findAllMissing(receipts: Receipt[]): Promise<MissingBallot[]> {
+  return (await Promise.all(receipts.map(findMissing))).flatMap((found) => found ?? []);
+}

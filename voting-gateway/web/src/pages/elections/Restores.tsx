@@ -29,29 +29,26 @@ export function useOwnMissing(election: Election | undefined): OwnMissing {
   const receipts = account && isInDoubt ? allReceipts(account.id, election.id) : [];
   const { data: found = [], isLoading } = useQuery({
     queryKey: missingKey(receipts, election),
-    queryFn: async () => {
-      const { findMissing } = await import('../../services/missingBallots');
-      return (await Promise.all(receipts.map(findMissing))).flatMap((found) => found ?? []);
-    },
+    queryFn: async () => (await import('../../services/missingBallots')).findAllMissing(receipts),
     enabled: receipts.length > 0,
   });
   // No ballot of a cancelled election counts, so a restore has cost the voter nothing.
   const missing = found.filter(({ restore }) => !restore || election?.standing?.status !== 'cancelled');
-  const isAfter = (later: Receipt, { receipt }: MissingBallot): boolean =>
-    Date.parse(later.recorded_at) > Date.parse(receipt.recorded_at);
-  return { missing, isChecking: isLoading, isReplaced: (ballot) => receipts.some((later) => isAfter(later, ballot)) };
+  const isReplaced = ({ receipt }: MissingBallot): boolean =>
+    receipts.some((later) => Date.parse(later.recorded_at) > Date.parse(receipt.recorded_at));
+  return { missing, isChecking: isLoading, isReplaced };
 }
 
 /** Tells the user of their missing ballots. One that was lost in a restore and cast again appears only with `showsReplaced`. */
-export function MissingBallots({ election, showsReplaced = false }: { election: Election | undefined; showsReplaced?: boolean }) {
-  const { missing, isReplaced } = useOwnMissing(election);
-  return missing
-    .filter((ballot) => showsReplaced || !ballot.restore || !isReplaced(ballot))
-    .map((ballot) => (
-      <Suspense key={ballot.receipt.proof}>
-        <Extra part="missing" ballot={ballot} election={election} isReplaced={isReplaced(ballot)} />
+export function MissingBallots(props: { election: Election | undefined; showsReplaced?: boolean }) {
+  const own = useOwnMissing(props.election);
+  return (
+    own.missing.length > 0 && (
+      <Suspense>
+        <Extra part="missing" {...own} {...props} />
       </Suspense>
-    ));
+    )
+  );
 }
 
 /** Tells of this browser's receipts from an election that the server does not know. A lost link no longer says whose they are. */

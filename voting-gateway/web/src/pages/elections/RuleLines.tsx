@@ -22,9 +22,11 @@ export function RuleLines({ contest, withMethod, brief }: RuleLinesProps) {
   const share = useMajorityWords()(contest);
   const { method, options, thresholds, unranked, tie_order: order, motion } = contest;
   const { quorum_percent: percent, quorum_of: of, ties } = thresholds;
-  const isCountedOnce = hasThresholds(method) && !rulesOf(contest).method;
+  const rules = rulesOf(contest);
+  const names = options.map(({ name }) => name);
+  const isCountedOnce = hasThresholds(method) && !rules.method;
   const fails = ties === 'fail';
-  const isYesOrNo = isMotion(options.map(({ name }) => name));
+  const isYesOrNo = isMotion(names);
   // Where votes are transferred, an order for ties also picks who is excluded.
   const listed = transfersVotes(method) ? 'excluded' : 'listed';
   const tie = order ? listed : !fails ? 'lot' : isYesOrNo ? 'motion' : 'nobody';
@@ -40,10 +42,8 @@ export function RuleLines({ contest, withMethod, brief }: RuleLinesProps) {
       )}
       {percent > 0 && <li>{t(of === 'weight' ? 'quorum.weight' : 'quorum.voters', { percent })}</li>}
       {/* A multi-round count breaks most ties by earlier rounds. A motion's majority already says what a tie means. */}
-      {((isCountedOnce && !brief) || fails || order) && !motion && !rulesOf(contest).ties && <li>{t(`ties.${tie}`)}</li>}
-      {contest.order === 'drawn' && (order || rulesOf(contest).ties?.includes('listed')) && (
-        <li>{t('ties.order', { names: options.map(({ name }) => isolate(name)).join(', ') })}</li>
-      )}
+      {((isCountedOnce && !brief) || fails || order) && !motion && !rules.ties && <li>{t(`ties.${tie}`)}</li>}
+      {contest.order === 'drawn' && (order || rules.ties?.includes('listed')) && <li>{t('ties.order', { names: names.map(isolate).join(', ') })}</li>}
       {unranked === 'no-opinion' && <li>{t('noOpinion')}</li>}
     </ul>
   );
@@ -64,12 +64,11 @@ function MethodLine({ contest }: { contest: Contest }) {
   const t = useTranslations('election');
   const title = useMethodTitle()(rulesOf(contest).method ?? contest.method);
   const { method, seats } = contest;
-  const { form, equalRanks } = factsOf(method);
   const line = [hasTrueTitle(contest) && title, seats > 1 && t('seats', { count: seats })].filter(Boolean).join(', ');
   return (
     line && (
       <li>
-        {line}. {form === 'ranking' && t(`rules.ranks.${method === 'borda' ? 'points' : equalRanks ? 'pairs' : 'transfers'}`)}
+        {line}. {factsOf(method).form === 'ranking' && t(`rules.ranks.${method === 'borda' ? 'points' : transfersVotes(method) ? 'transfers' : 'pairs'}`)}
       </li>
     )
   );

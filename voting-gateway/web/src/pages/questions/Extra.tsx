@@ -15,7 +15,7 @@ const PARTS = {
   forward: lazy(() => withTexts('mistakes', () => import('../mistakes/Forward'))),
   gone: lazy(() => withTexts('restore', () => import('../restore/GoneNotices'))),
   linked: LinkedText,
-  missing: lazy(() => withTexts('restore', () => import('../restore/MissingNotice'))),
+  missing: lazy(() => withTexts('restore', () => import('../restore/MissingNotices'))),
   oldReceipt: lazy(() => withTexts('mistakes', () => import('../mistakes/OldReceipt'))),
   paper: lazy(() => import('../mistakes/CorrectedPaper')),
   precedence: Precedence,

@@ -8,7 +8,7 @@ import '../../styles/result.css';
 import { isCancelled, isOver } from 'voting-sdk/api/phases';
 import { problemFrom } from 'voting-sdk/api/problem';
 import type { Election, ElectionResult } from 'voting-sdk/api/types';
-import { useRefetchOnChange } from '../../app/electionUpdates';
+import { useRefetchOnChange } from '../../app/phaseUpdates';
 import { LiveNote } from '../../app/LiveNote';
 import { useLive } from '../../app/live';
 import { electionQuery } from '../../services/elections';

@@ -120,16 +120,12 @@ function Voting({ election: listed, account }: { election: Election; account: Ac
   useLive(reviewing || casting ? 'me' : null, reduceMe);
 
   // Without live updates, only asking again tells of a withdrawal. A failure must not hold up the vote, so this bypasses the query.
-  const withdrawn = listed.withdrawals.length;
   useEffect(() => {
     if (!reviewing) return;
-    getElectionDetails(listed.id).then(
-      ({ withdrawals }) => {
-        if (withdrawals.length > withdrawn) void queries.invalidateQueries({ queryKey: ['election', listed.id] });
-      },
-      () => undefined,
-    );
-  }, [reviewing, listed.id, withdrawn, queries]);
+    getElectionDetails(listed.id)
+      .then(({ withdrawals }) => withdrawals.length > listed.withdrawals.length && void queries.invalidateQueries({ queryKey: ['election', listed.id] }))
+      .catch(() => undefined);
+  }, [reviewing]);
 
   useEffect(() => {
     // A refusal says when voting closed or that it was cancelled, and the next one needs the voter's new standing.

@@ -5,7 +5,7 @@ import { useTranslations } from 'use-intl';
 import { hasFixedDates } from 'voting-sdk/api/dates';
 import { isCancelled, isDraft, isOver } from 'voting-sdk/api/phases';
 import type { Election } from 'voting-sdk/api/types';
-import { useRefetchOnChange } from '../../../app/electionUpdates';
+import { useRefetchOnChange } from '../../../app/phaseUpdates';
 import { withTexts } from '../../../i18n/sections';
 import { electionQuery } from '../../../services/elections';
 import { ButtonLink } from '../../../ui/Button';
