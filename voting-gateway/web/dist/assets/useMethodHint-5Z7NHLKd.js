@@ -1,1 +1,0 @@
-import{o as e}from"./settings-DmTaqHWZ.js";import{dt as t}from"./ballot-BH20vOGe.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};
