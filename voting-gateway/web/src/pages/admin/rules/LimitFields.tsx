@@ -1,8 +1,8 @@
 /** The most and the fewest seats for candidates who share a label. */
 import { type ReactNode, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
-import type { Limit } from 'voting-sdk/bylaws/types';
 import { transfersVotes } from 'voting-sdk/ballot/form';
+import type { Limit } from 'voting-sdk/bylaws/types';
 import { Field } from '../../../ui/Field';
 import { NumberField, SelectField } from '../fields';
 import { MAX_SEATS } from '../methods';

@@ -2,8 +2,9 @@
  * A quorum and the rule for ties can be stored as a plain setting or in the rules document. The organiser sees one of each. The
  * plain setting is used if it says the same, because released partners can read it.
  */
-import type { Condition, Measure, TieStep } from 'voting-sdk/bylaws/types';
+
 import { transfersVotes } from 'voting-sdk/ballot/form';
+import type { Condition, Measure, TieStep } from 'voting-sdk/bylaws/types';
 import { optionsOf, tiesOf } from '../draft';
 import { supportedRules } from '../methods';
 import type { QuestionDraft } from '../model';
