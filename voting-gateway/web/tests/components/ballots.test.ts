@@ -1,21 +1,18 @@
 // Score and party-list ballots, from the page to the certified count.
 import { expect, it } from 'vitest';
-import type { CandidateResult, ContestResult, Election } from 'voting-sdk/api/types';
+import type { CandidateResult, ContestResult } from 'voting-sdk/api/types';
 import {
-  alter,
   cast,
   closeElection,
   fill,
   finalResult,
   find,
-  goOffline,
   openBallot,
   openElection,
   options,
   press,
   review,
   sees,
-  settled,
   switchLanguage,
   tick,
   user,
@@ -95,25 +92,4 @@ it('a motion has its usual answers in the language of the page, and its own as t
   await user.click(await find('radio', 'Buy'));
   await press('Weiter');
   await sees('Dafür', '.review-line');
-});
-
-it('learns of a withdrawal on entering the review, without a live update', async () => {
-  const id = await openElection('Withdrawn meanwhile', { candidates: ['Ada', 'Bob', 'Cyd'] });
-  await openBallot('alice', id);
-  await tick('Bob');
-  const withdrawal = { contest: 0, option: 1, name: 'Bob', reason: 'Moved away', at: new Date().toISOString() };
-  alter<Election>(`/elections/${id}`, (election) => ({ ...election, withdrawals: [withdrawal] }) as unknown as Election);
-  await press('Continue');
-  await sees('Withdrawn');
-  await find('button', 'Continue');
-});
-
-it('lets a voter review a ballot although the election cannot be fetched again', async () => {
-  const id = await openElection('No second fetch');
-  await openBallot('alice', id);
-  await tick('Bob');
-  goOffline(['GET'], new RegExp(`/elections/${id}$`));
-  await review();
-  await settled();
-  await find('button', 'Cast my vote');
 });

@@ -10,7 +10,7 @@ import { useRefetchOnNewWording } from '../../app/electionUpdates';
 import { preload, preloadedOr } from '../../app/preload';
 import { withTexts } from '../../i18n/sections';
 import { currentContests } from 'voting-sdk/api/elections';
-import { canVote, electionQuery, getElectionDetails } from '../../services/elections';
+import { canVote, electionQuery } from '../../services/elections';
 import { reduceMe } from '../../services/live';
 import { wallet } from '../../services/wallet';
 import { useAccount } from '../../session';
@@ -118,14 +118,6 @@ function Voting({ election: listed, account }: { election: Election; account: Ac
 
   // Connect before casting, so that progress events arrive in time.
   useLive(reviewing || casting ? 'me' : null, reduceMe);
-
-  // Without live updates, only asking again tells of a withdrawal. A failure must not hold up the vote, so this bypasses the query.
-  useEffect(() => {
-    if (!reviewing) return;
-    getElectionDetails(listed.id)
-      .then(({ withdrawals }) => withdrawals.length > listed.withdrawals.length && void queries.invalidateQueries({ queryKey: ['election', listed.id] }))
-      .catch(() => undefined);
-  }, [reviewing]);
 
   useEffect(() => {
     // A refusal says when voting closed or that it was cancelled, and the next one needs the voter's new standing.
