@@ -1,1 +1,0 @@
-import{o as e}from"./settings-xl4d8MSa.js";import{dt as t}from"./ballot-ByqURRGM.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};
