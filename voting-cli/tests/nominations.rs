@@ -40,6 +40,29 @@ fn a_member_stands_and_the_record_can_be_checked() {
 }
 
 #[test]
+fn a_chair_is_warned_of_a_nominee_who_has_left_the_roll_since_the_close() {
+    const WARNING: &str = "Ann Lee was nominated, but is no longer on the roll";
+    let server = Server::start("");
+    let secretary = server.administrator("secretary@example.org");
+    secretary.line("meetings create --title Spring").exits(0);
+    secretary.with_stdin("Member no;Name\n17;Ann Lee\n18;Bo Lind\n19;Cy Lund\n", &["voters", "add", "Spring", "-"]).exits(0);
+    secretary.line("meetings ask Spring --later --by-name --title Chair --nominated").exits(0);
+    secretary.line("nominations call Spring --closes +14d").exits(0);
+    for (number, member) in [(1, 17), (2, 18)] {
+        secretary.line(&format!("nominations propose Spring --voter {member}")).exits(0);
+        secretary.line(&format!("nominations accept Spring {number} --on-paper")).exits(0);
+        secretary.line(&format!("nominations admit Spring {number}")).exits(0);
+    }
+    secretary.line("nominations close Spring --early --yes").exits(0);
+    secretary.line("voters remove Spring 17").exits(0);
+
+    secretary.line("meetings announce Spring").exits(0).on_stderr(WARNING);
+    secretary.line("meetings open Spring").exits(0);
+    secretary.line("meetings check-in Spring 18 19").exits(0);
+    secretary.line("meetings open-vote Spring Chair").exits(0).on_stderr(WARNING);
+}
+
+#[test]
 fn nobody_supports_or_admits_a_wording_that_has_changed_since_they_read_it() {
     let server = Server::start("");
     let secretary = server.administrator("secretary@example.org");

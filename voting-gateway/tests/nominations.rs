@@ -204,6 +204,31 @@ async fn a_supporter_who_has_left_the_roll_does_not_count() {
     club.gateway.stop().await;
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_office_is_warned_of_a_nominee_who_leaves_the_roll_after_the_close() {
+    let club = Club::start().await;
+    for (rules, nominees, warnings) in [
+        (json!({}), &["Ada", "Ben"][..], 1),
+        (json!({"too_few": "elect"}), &["Ada"][..], 1),
+        (json!({"outsiders": true}), &["Ada", "Ben"][..], 0),
+    ] {
+        let election = club.call(Draft::new("Board").question(Question::motion("Dues")), rules.clone()).await;
+        for name in nominees {
+            let number = club.stand(&election, name).await;
+            election.nominations().decide(number, &NominationDecision::admit()).await.unwrap();
+        }
+        election.nominations().close_early().await.unwrap();
+        election.remove_voters(["3"]).await.unwrap();
+        assert!(election.show().await.unwrap().election.full.differences.is_empty(), "Cem does not stand");
+
+        election.remove_voters(["1"]).await.unwrap();
+        let told = election.show().await.unwrap().election.full.differences;
+        assert_eq!(told.len(), warnings, "{rules}: {told:?}");
+        assert!(told.iter().all(|one| one.message.starts_with("“Chair”: Ada Lee was nominated, but is no longer on the roll")));
+    }
+    club.gateway.stop().await;
+}
+
 /// Calls for motions that need a seconder, until a moment that the returned clock passes with [`PAST_THE_DEADLINE`].
 async fn motions_with_a_clock() -> (Club, Election, Arc<ManualClock>) {
     let mut clock = Arc::<ManualClock>::default();

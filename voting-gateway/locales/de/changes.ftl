@@ -164,4 +164,5 @@ result-change-joined-group =
         [one] { $names } ist jetzt in der Gruppe „{ $group }“ und darf über deren Fragen abstimmen.
        *[other] { $names } sind jetzt in der Gruppe „{ $group }“ und dürfen über deren Fragen abstimmen.
     }
+result-change-nominee-left = „{ $title }“: { $name } wurde vorgeschlagen, ist aber nicht mehr stimmberechtigt, und nur Mitglieder dürfen kandidieren. Prüfen Sie, ob die Person noch gewählt werden darf.
 result-change-not-compared = Nicht alles ließ sich vergleichen: { $reason }.

@@ -182,4 +182,5 @@ result-change-joined-group =
         [one] { $names } is now in the group “{ $group }”, and can vote on its questions.
        *[other] { $names } are now in the group “{ $group }”, and can vote on its questions.
     }
+result-change-nominee-left = “{ $title }”: { $name } was nominated, but is no longer on the roll, and only members may stand. Check whether they may still be elected.
 result-change-not-compared = Not everything could be compared: { $reason }.

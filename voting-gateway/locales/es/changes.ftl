@@ -164,4 +164,5 @@ result-change-joined-group =
         [one] { $names } está ahora en el grupo «{ $group }» y puede votar en sus preguntas.
        *[other] { $names } están ahora en el grupo «{ $group }» y pueden votar en sus preguntas.
     }
+result-change-nominee-left = «{ $title }»: se admitió la candidatura de { $name }, pero ya no figura en el censo, y solo pueden presentarse los miembros. Compruebe si sigue siendo elegible.
 result-change-not-compared = No se ha podido comparar todo: { $reason }.

@@ -183,7 +183,7 @@ pub(crate) async fn run(args: Args, context: &Context) -> Result<()> {
             client.warn_of_counting_rules(draft.id(), &context.out).await;
             groups::warn_of_proxy_risks(&draft, None, &context.out).await;
             crate::link_advice::warn_of_addresses(&draft.roll(), &context.out).await;
-            sitting::warn_of_earlier_labels(&draft, &context.out).await;
+            sitting::warn_of_draft(&draft, &context.out).await;
             args.confirm(&draft, "Announce", "Its roll and its groups are fixed from then on.", context).await?;
             draft.announce_now().await?
         }

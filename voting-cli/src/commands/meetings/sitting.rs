@@ -77,10 +77,13 @@ fn warn_of_lost_casting_votes(meeting: &Meeting, out: &Output) {
 }
 
 /// A program token may run a meeting that it may not read, and is then not warned.
-pub(super) async fn warn_of_earlier_labels(meeting: &voting_client::office::Meeting, out: &Output) {
+pub(super) async fn warn_of_draft(meeting: &voting_client::office::Meeting, out: &Output) {
     let roll = meeting.roll();
     if let Ok(shown) = roll.show().await {
         crate::earlier_labels::warn(&roll, shown.election.phase, out).await;
+        for difference in &shown.election.full.differences {
+            out.warn(&difference.message);
+        }
     }
 }
 
@@ -89,7 +92,7 @@ pub(super) async fn open(args: &StepArgs, context: &Context) -> Result<Meeting> 
     let client = context.client()?;
     let meeting = args.which.managed(&client).await?;
     client.warn_of_counting_rules(meeting.id(), &context.out).await;
-    warn_of_earlier_labels(&meeting, &context.out).await;
+    warn_of_draft(&meeting, &context.out).await;
     // A program token may run a meeting that it may not read.
     let shown = meeting.show_full().await;
     let is_adjourned = shown.as_ref().is_ok_and(Meeting::is_adjourned);

@@ -17,6 +17,7 @@ mod book;
 mod call;
 mod calling;
 mod closing;
+mod departed;
 mod filling;
 mod groups;
 mod guard;
