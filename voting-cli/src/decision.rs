@@ -5,10 +5,9 @@ use voting_client::api::{
     MisleadingSides, OptionAccount, OptionMark, PlainVerdict, QuestionKind, QuorumBase, ResultAccount, UnopenedEffectModel,
 };
 use voting_core::count::bylaws::Bylaws;
-use voting_core::count::findings::{PassedOver, Reason};
 use voting_core::count::{QuorumOf, Role, Settings, Ties, Unranked};
 use voting_core::election::{BallotForm, Contest, Terms};
-use voting_gateway_statements::counted::{Counted, majority, misleading_sides, weights};
+use voting_gateway_statements::counted::{Counted, lacks_support, majority, misleading_sides, weights};
 use voting_wording::{Language, Rule};
 
 use crate::output::pluralize;
@@ -89,14 +88,12 @@ impl Wording<'_> {
         }
     }
 
-    /// Tells a condition that an option or its list has missed from a rule that gave its seat to another.
     fn why_passed_over(self, option: &OptionAccount) -> &'static str {
-        let has_missed = |PassedOver { who, reason, .. }: &PassedOver| {
-            let is_meant = who.option.map_or(option.list.as_ref() == Some(&who.name), |index| index == option.option);
-            is_meant && matches!(reason, Reason::Condition { .. })
-        };
-        let lacks_support = self.0.findings().is_some_and(|found| found.passed_over.iter().any(has_missed));
-        if lacks_support { "too little support" } else { "passed over" }
+        if self.0.findings().is_some_and(|findings| lacks_support(option, &findings)) {
+            "too little support"
+        } else {
+            "passed over"
+        }
     }
 
     /// Whether the explanations give the number of all vacant seats. The earlier counting rules miss those of "none of the above".

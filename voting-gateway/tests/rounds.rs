@@ -472,7 +472,7 @@ async fn the_minutes_give_no_pairwise_figures_for_an_option_that_dropped_out() {
     synod.vote(&election, rankings.map(|ranking| vec![Selection::Ranking(Ranking::strict(ranking))])).await;
     synod.close(&election).await;
     let minutes = pdf_text(&synod.gateway, &format!("/elections/{}/minutes.pdf", election.id()), Some(&synod.admin)).await;
-    assert!(minutes.contains("Bob 2 1 – 5 – Elected") && minutes.contains("Ada 3 – – – – Passed over"), "{minutes}");
+    assert!(minutes.contains("Bob 2 1 – 5 – Elected") && minutes.contains("Ada 3 – – – – Too little support"), "{minutes}");
     synod.gateway.stop().await;
 }
 

@@ -37,4 +37,5 @@ minutes-table-person = Name
 minutes-table-list = Liste
 minutes-mark-substitute = Ersatzmitglied { $number }
 minutes-mark-passed-over = Übergangen
+minutes-mark-too-little-support = Zu wenig Zustimmung
 result-label-unpublished = Keine Regel braucht das Merkmal „{ $label }“, deshalb entfällt es beim Speichern. Eingetragen wurde es bei { $names }.

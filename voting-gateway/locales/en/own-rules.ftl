@@ -37,4 +37,5 @@ minutes-table-person = Name
 minutes-table-list = List
 minutes-mark-substitute = Substitute { $number }
 minutes-mark-passed-over = Passed over
+minutes-mark-too-little-support = Too little support
 result-label-unpublished = No rule needs the label “{ $label }”, so it is left out when you save. It was entered for { $names }.

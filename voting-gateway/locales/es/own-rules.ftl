@@ -37,4 +37,5 @@ minutes-table-person = Nombre
 minutes-table-list = Lista
 minutes-mark-substitute = Suplente { $number }
 minutes-mark-passed-over = Sin puesto según las reglas
+minutes-mark-too-little-support = Apoyo insuficiente
 result-label-unpublished = Ninguna regla necesita la etiqueta «{ $label }», así que se omite al guardar. Se indicó para { $names }.

@@ -37,4 +37,5 @@ minutes-table-person = Nom
 minutes-table-list = Liste
 minutes-mark-substitute = Suppléant(e) { $number }
 minutes-mark-passed-over = Sans siège selon les règles
+minutes-mark-too-little-support = Soutien insuffisant
 result-label-unpublished = Aucune règle n’a besoin de l’étiquette « { $label } », qui sera donc omise à l’enregistrement. Elle a été saisie pour { $names }.

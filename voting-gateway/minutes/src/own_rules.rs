@@ -46,6 +46,8 @@ pub struct Standing {
     pub substitute: Option<u16>,
     /// Whether a rule kept them from a seat, or out of the count.
     pub is_passed_over: bool,
+    /// Whether that rule was a majority or a threshold that they missed.
+    pub lacks_support: bool,
 }
 
 impl OwnRules {

@@ -5,9 +5,19 @@ use voting_api::{
     OtherWinnerAccount, PlainVerdict, QuestionKind, QuorumBase, ResultAccount, TieAccount, TieEnding, TieStake,
     UnopenedEffectModel,
 };
+use voting_core::count::findings::{Findings, PassedOver, Reason};
 use voting_core::count::{BallotForm, CountMethodId};
 use voting_core::election::{ContestOption, Terms};
 use voting_wording::{Base, Language, Majority, Rule, TieBreak, TiePurpose, Unopened, Verdict};
+
+/// Tells a condition that an option or its list has missed from a rule that gave its seat to another.
+pub fn lacks_support(option: &OptionAccount, findings: &Findings) -> bool {
+    let has_missed = |PassedOver { who, reason, .. }: &PassedOver| {
+        let is_meant = who.option.map_or(option.list.as_ref() == Some(&who.name), |index| index == option.option);
+        is_meant && matches!(reason, Reason::Condition { .. })
+    };
+    findings.passed_over.iter().any(has_missed)
+}
 
 /// The account of one question, for one reader.
 #[derive(Clone, Copy)]

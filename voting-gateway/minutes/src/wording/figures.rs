@@ -128,7 +128,8 @@ impl Words {
     }
 
     fn mark(self, kind: Kind, option: &Choice, standing: &Standing) -> String {
-        let passed_over = || standing.is_passed_over.then(|| self.texts.text("minutes-mark-passed-over"));
+        let why = if standing.lacks_support { "minutes-mark-too-little-support" } else { "minutes-mark-passed-over" };
+        let passed_over = || standing.is_passed_over.then(|| self.texts.text(why));
         match kind {
             _ if option.is_withdrawn => self.texts.text("result-withdrawn"),
             Kind::Lists if !standing.is_passed_over => self.texts.labelled("result-rule-seats", &self.texts.number(option.seats)),

@@ -5,6 +5,7 @@ use voting_core::count::bylaws::TieStep;
 use voting_core::count::findings::{Findings, Seated};
 use voting_core::state::ElectionState;
 use voting_gateway_mail::template::{self, own_rules};
+use voting_gateway_statements::counted::lacks_support;
 use voting_minutes::{OwnRules, Standing};
 use voting_wording::{Language, Verdict};
 
@@ -48,18 +49,19 @@ fn described(worded: own_rules::OwnRules<'_>, is_amendment: bool) -> OwnRules {
     own.other_result = counted.other_result();
     own.missed_quorum = worded.missed_quorum();
     own.has_lot = findings.ties.iter().any(|tie| tie.ended_by == TieStep::Lot);
-    own.options = account.options.iter().map(standing).collect();
+    own.options = account.options.iter().map(|option| standing(option, &findings)).collect();
     if account.kind == QuestionKind::Lists {
         own.people = people(&findings);
     }
     own
 }
 
-fn standing(option: &OptionAccount) -> Standing {
+fn standing(option: &OptionAccount, findings: &Findings) -> Standing {
     let mut standing = Standing::default();
     (standing.against, standing.substitute) = (option.against, option.substitute);
     (standing.list, standing.seat) = (option.list.clone(), option.seat.clone());
     standing.is_passed_over = option.passed_over == Some(true);
+    standing.lacks_support = lacks_support(option, findings);
     standing
 }
 
