@@ -217,7 +217,8 @@ fn a_vote_is_limited_to_a_group_or_leaves_out_a_member_and_their_proxy_and_is_ex
     admin.line("meetings close-vote Spring --wait 60").exits(0).says("2 of 2");
     admin.line("meetings publish-vote Spring").exits(0);
     admin.line("meetings ask Spring --title Fees --motion").exits(0).says("add up in only one way");
-    admin.line("meetings by-head Spring").exits(0).says("repeat or run-off");
+    let by_head = admin.line("meetings by-head Spring").exits(0).says("repeat or run-off").stderr;
+    assert!(!by_head.contains("already has one vote"), "{by_head}");
     admin.line("meetings cancel-vote Spring --reason Withdrawn").exits(0);
     admin.line("meetings close Spring").exits(0);
 

@@ -41,3 +41,20 @@ fn closing_a_vote_warns_of_an_unanswered_withdrawal() {
     admin.line(&format!("elections withdraw {} --candidate Bob --reason Ineligible", vote["id"].as_str().unwrap())).exits(0);
     admin.line("meetings close-vote Spring --yes").exits(0).says("a request to withdraw a candidate is unanswered");
 }
+
+#[test]
+fn counting_by_head_warns_of_a_roll_without_weights_and_the_cancelled_vote_shows_no_turnout() {
+    let network = Network::start();
+    let admin = network.person("admin");
+    admin.line("meetings create --title Autumn").exits(0);
+    admin.with_stdin("Member no;Name\n1;Ann\n2;Ben\n3;Cem\n", &["voters", "add", "Autumn", "-"]).exits(0);
+    admin.line("meetings open Autumn").exits(0);
+    admin.line("meetings check-in Autumn 1 2 3").exits(0);
+    admin.line("meetings ask Autumn --title Dues --motion --by-name").exits(0).on_stdout("0 of 3");
+    admin.line("meetings by-head Autumn").exits(0).on_stderr("every member already has one vote");
+
+    let cancelled = admin.line("meetings cancel-vote Autumn --reason Slip").exits(0).stdout;
+    assert!(!cancelled.contains("voted"), "{cancelled}");
+    let shown = admin.line("meetings show Autumn").exits(0).stdout;
+    assert!(shown.contains("cancelled") && !shown.contains("0 of 3"), "{shown}");
+}

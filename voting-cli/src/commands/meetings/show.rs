@@ -103,7 +103,8 @@ pub(super) fn describe(meeting: &Meeting, scale: Scale) -> String {
         return text;
     }
     let votes = (1u32..).zip(&meeting.votes).map(|(number, vote)| {
-        [number.to_string(), vote.title.clone(), outline::kind_of(meeting, vote), outline::stage_of(meeting, vote), turnout(vote)]
+        let voted = turnout(vote).unwrap_or_default();
+        [number.to_string(), vote.title.clone(), outline::kind_of(meeting, vote), outline::stage_of(meeting, vote), voted]
     });
     format!("{text}\n{}\n{}", table(["", "vote", "kind", "phase", "voted"], votes), describe_minutes(meeting))
 }
@@ -138,9 +139,12 @@ pub(super) fn in_one_line(place: &str) -> String {
     place.replace('\n', ", ")
 }
 
-/// Formats how many have voted, and of how many if that is fixed.
-pub(super) fn turnout(vote: &MeetingVote) -> String {
-    vote.entitled.map_or_else(|| vote.voted.to_string(), |entitled| format!("{} of {}", vote.voted, entitled.voters))
+/// Formats how many have voted, and of how many if that is fixed. The gateway hides that number once a vote is cancelled.
+pub(super) fn turnout(vote: &MeetingVote) -> Option<String> {
+    if vote.phase() == Ok(Phase::Cancelled) {
+        return None;
+    }
+    Some(vote.entitled.map_or_else(|| vote.voted.to_string(), |entitled| format!("{} of {}", vote.voted, entitled.voters)))
 }
 
 /// Tells an organiser how to go on.

@@ -220,6 +220,6 @@ fn describe(meeting: &full::Meeting, vote: &full::MeetingVote, scale: Scale) -> 
     rows.extend(vote.audience.clone().map(|name| ("limited to", name)));
     rows.extend(vote.entitled.map(|entitled| ("entitled", describe_members(entitled, scale))));
     rows.extend(vote.quorum.map(|quorum| ("quorum", describe_quorum(quorum, scale))));
-    rows.push(("voted", turnout(vote)));
+    rows.extend(turnout(vote).map(|voted| ("voted", voted)));
     fields(&rows)
 }

@@ -29,6 +29,9 @@ use crate::question::indented;
 use crate::rules::{KeepChoice, RevoteChoice};
 use crate::vote_numbers::ambiguity;
 
+const NO_WEIGHTS: &str = "every member already has one vote, so counting by head changes no result. If the vote is open, this \
+step cancels it, and everybody has to vote again";
+
 /// Put a question to the meeting (organisers).
 ///
 /// The vote is called at once. That needs the quorum, and fixes who is entitled: the members who are present or represented.
@@ -399,6 +402,12 @@ pub(super) async fn publish(args: &PublishArgs, context: &Context) -> Result<()>
 pub(super) async fn by_head(args: &ByHeadArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
     let (meeting, vote) = args.which.unambiguous(&client).await?;
+    // Only a warning, because a script may take this step whatever the roll is.
+    let roll = meeting.show_full().await?.roll;
+    if roll.voters > 0 && roll.weight == roll.voters {
+        context.out.warn(NO_WEIGHTS);
+        args.consent.confirm(&context.out, "Go on anyway?", "the vote stays as it is")?;
+    }
     differences::confirm(&vote, NextVote::ByHead, args.consent, &context.out).await?;
     let counted = args.early.confirmed(vote).count_by_head().await?.show_full().await?;
     note_set_aside(&meeting, &counted.id, &context.out).await;
