@@ -78,6 +78,8 @@ async fn run_all_chains(state: GatewayState, stop: watch::Receiver<bool>) {
 }
 
 async fn run_due_steps(state: &GatewayState, chain: Arc<Chain>, mut stop: watch::Receiver<bool>) {
+    // A run-off may wait for days, so each reason is logged only once.
+    let mut logged = BTreeSet::new();
     loop {
         for (election, step) in due(&chain.replica.state(), state.ledgers.earliest_now()) {
             if step != Step::Enter(Phase::Open) && state.ledgers.ignores_date() {
@@ -90,6 +92,11 @@ async fn run_due_steps(state: &GatewayState, chain: Arc<Chain>, mut stop: watch:
                 Ok(false) => {}
                 // A chair's request got there first.
                 Err(_) if !due(&chain.replica.state(), state.ledgers.earliest_now()).contains(&(election, step)) => {}
+                Err(problem) if problem.is(Code::NoRunOff) => {
+                    if logged.insert((election, problem.detail().to_owned())) {
+                        warn!(%election, ?step, ?problem, "not carried out; this run-off waits for its organiser");
+                    }
+                }
                 Err(problem) => warn!(%election, ?step, ?problem, "not carried out; it will be tried again"),
             }
         }
@@ -104,7 +111,7 @@ async fn run_due_steps(state: &GatewayState, chain: Arc<Chain>, mut stop: watch:
 pub(crate) async fn take(state: &GatewayState, election: ElectionId, step: Step) -> Result<bool, Problem> {
     match step {
         Step::Enter(Phase::Open) => open(state, election).await?,
-        Step::Enter(Phase::Published) => return publish(state, election).await,
+        Step::Enter(Phase::Published) => publish(state, election).await?,
         Step::Enter(to) => state.ledgers.act(election, Act::Advance { to }).await?,
         Step::CertifyResult => match state.elections.certify_result(election).await {
             Err(problem) if problem.is(Code::TieOpen) => return Ok(false),
@@ -114,19 +121,16 @@ pub(crate) async fn take(state: &GatewayState, election: ElectionId, step: Step)
             if !state.elections.is_publication_ordered(election).await? {
                 return Ok(false);
             }
-            return publish(state, election).await;
+            publish(state, election).await?;
         }
     }
     Ok(true)
 }
 
-/// A run-off that would give somebody a second office waits for its organiser, who is told why on trying to publish it.
-async fn publish(state: &GatewayState, id: ElectionId) -> Result<bool, Problem> {
+/// Makes the checks of a request, so it refuses a run-off that would give somebody a second office.
+async fn publish(state: &GatewayState, id: ElectionId) -> Result<(), Problem> {
     let election = state.ledgers.current(id)?;
-    match state.elections.publish_result(&election).await {
-        Err(problem) if problem.is(Code::NoRunOff) => Ok(false),
-        published => published.map(|()| true),
-    }
+    state.elections.publish_result(&election).await
 }
 
 async fn open(state: &GatewayState, id: ElectionId) -> Result<(), Problem> {

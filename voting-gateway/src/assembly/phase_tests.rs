@@ -223,8 +223,9 @@ async fn the_scheduler_publishes_no_run_off_that_gives_somebody_a_second_office(
     for run_off in &run_offs {
         count(run_off.id()).await;
     }
-    for (run_off, is_published) in run_offs.iter().zip([true, false]) {
-        assert_eq!(take(state, run_off.id(), Step::Enter(Phase::Published)).await.unwrap(), is_published);
-    }
+    assert!(take(state, run_offs[0].id(), Step::Enter(Phase::Published)).await.unwrap());
+    let for_the_log = take(state, run_offs[1].id(), Step::Enter(Phase::Published)).await.unwrap_err();
+    assert!(for_the_log.is(Code::NoRunOff) && for_the_log.detail().contains("Ada"), "{for_the_log:?}");
+    assert_eq!(state.ledgers.current(run_offs[1].id()).unwrap().phase(), Phase::Tallied);
     server.shutdown().await.unwrap();
 }
