@@ -175,6 +175,7 @@ mod tests {
         assert!(open.contains("4 of 5 members") && open.contains("can object until Friday, 29 January"), "{open}");
         let released = said(Value::Null);
         assert!(released.contains("has not reported how many") && released.contains("ended on Friday, 15 January"), "{released}");
+        assert!(!released.contains("So far"), "an earlier release did not count its mails, so the number never comes");
     }
 
     #[test]
