@@ -53,7 +53,8 @@ fn a_server_that_waits_for_its_copy_burns_and_no_confirmed_ballot_is_lost() {
         assert!(["example.org", "Sealed", "officer"].iter().all(|word| !bytes.contains(word)), "the provider can read nothing");
     }
 
-    ashes.recover(&bucket, &[]).exits(0).says("Every ballot that was confirmed to a voter is there");
+    let recovered = ashes.recover(&bucket, &[]).exits(0).says("Every ballot that was confirmed to a voter is there");
+    recovered.says("replaced a voting link").says("erased a member or an election").says("check that this still holds");
     let club = ashes.start();
     club.copied(); // until its own copy has them, the new server calls its ballots pending
     for (hash, position) in &confirmed {

@@ -1,15 +1,13 @@
 //! Two servers in processes of their own: pairing them at the command line, and killing either at each step of an election.
 
-mod relay;
-
 use std::path::Path;
 
 use serde_json::{Value, json};
 use tempfile::TempDir;
 use voting_cluster::testing::http::get;
 
-use self::relay::{Relay, Rule};
 use crate::support::club::Club;
+use crate::support::relay::{Relay, Rule};
 use crate::support::running::Running;
 use crate::support::server::{PASSWORD, SECRETARY, Server};
 use crate::support::terminal::typed;

@@ -10,8 +10,9 @@ use voting_core::sealed::mix::MixStep;
 
 use crate::support::history::entries_of;
 use crate::support::network::Network;
+use crate::support::relay::{Relay, Rule};
 use crate::support::running::Running;
-use crate::support::server::Server;
+use crate::support::server::{PASSWORD, SECRETARY, Server};
 use crate::support::{PATIENCE, Person};
 
 const ROLL: &str = "email,name\nalice@example.com,Alice\nbob@example.com,Bob\ncarol@example.com,Carol\n";
@@ -45,6 +46,12 @@ fn rankings_are_secret_by_default_and_can_be_withdrawn_from_and_exported() {
     let (blt, bundle) = (secretary.path("board.blt").display().to_string(), secretary.path("board.bundle").display().to_string());
     let export = ["export", "Board", "--format", "blt", "-o", &blt];
     secretary.run(&export).exits(2).on_stderr("until they are mixed");
+
+    // A plain repetition would publish the held result, if the request had arrived.
+    let relay = Relay::to(&server.url);
+    let cut_off = Person::signed_in_at(&relay.url, SECRETARY, PASSWORD);
+    relay.follow(Rule::CutAt { text: "/close", after: 0 });
+    cut_off.line("elections close Board").exits(6).says("again with --hold-revealing");
 
     secretary.run(&["elections", "close", "Board"]).exits(0).says("is tallied").says("could reveal how individuals voted");
     secretary.run(&["elections", "close", "Board", "--hold-revealing"]).exits(0).says("is tallied").says("publish-result");

@@ -11,6 +11,7 @@ mod office;
 #[expect(dead_code, reason = "the passkey of the gateway's own suite")]
 mod passkey;
 pub(crate) mod pebble;
+pub(crate) mod relay;
 pub(crate) mod rollback;
 pub(crate) mod running;
 pub(crate) mod server;

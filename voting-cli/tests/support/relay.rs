@@ -1,4 +1,4 @@
-//! The network between a partner and its home, which a test cuts at an exact request.
+//! The network between a partner or a user and their home server, which a test cuts at an exact request.
 
 use std::io::{self, Read as _, Write as _};
 use std::net::{Shutdown, TcpListener, TcpStream};
@@ -8,14 +8,14 @@ use std::thread;
 /// Far more than a request in a small election, which therefore arrives in one piece.
 const BUFFER_BYTES: usize = 256 * 1024;
 
-pub(super) struct Relay {
-    pub(super) url: String,
+pub(crate) struct Relay {
+    pub(crate) url: String,
     rule: Arc<Mutex<Rule>>,
 }
 
 /// What becomes of the partner's requests.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Rule {
+pub(crate) enum Rule {
     Pass,
     /// They pass until one has this text, `after` so many others that have it. That one is the first to be lost.
     CutAt {
@@ -27,7 +27,7 @@ pub(super) enum Rule {
 }
 
 impl Relay {
-    pub(super) fn to(home: &str) -> Self {
+    pub(crate) fn to(home: &str) -> Self {
         let (listener, home) = (TcpListener::bind("127.0.0.1:0").unwrap(), home.strip_prefix("http://").unwrap().to_owned());
         let relay = Self { url: format!("http://{}", listener.local_addr().unwrap()), rule: Arc::new(Mutex::new(Rule::Pass)) };
         let shared = Arc::clone(&relay.rule);
@@ -40,11 +40,11 @@ impl Relay {
         relay
     }
 
-    pub(super) fn follow(&self, rule: Rule) {
+    pub(crate) fn follow(&self, rule: Rule) {
         *self.rule.lock().unwrap() = rule;
     }
 
-    pub(super) fn is_cut(&self) -> bool {
+    pub(crate) fn is_cut(&self) -> bool {
         *self.rule.lock().unwrap() == Rule::Cut
     }
 }
