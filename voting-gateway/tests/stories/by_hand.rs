@@ -4,6 +4,7 @@ use voting_client::api::DecidedBy;
 use voting_core::CountMethodId;
 use voting_core::count::bylaws::IfTooFew;
 use voting_core::count::{MajorityBase, RequiredMajority};
+use voting_core::election::Precedence;
 
 use crate::campaign::{Troupe, Twin};
 use crate::epilogue::Case;
@@ -223,11 +224,41 @@ async fn a_swap_shows_in_an_open_vote_and_not_in_a_secret_one() {
     site.switch_off().await;
 }
 
+#[tokio::test]
+async fn tellers_may_use_either_spelling_of_a_corrected_name_but_must_count_weights() {
+    let paper = |who, ranking: [Name; 2]| Step::HandInPaper { item: 0, who, mind: vec![ranking.to_vec()] };
+    let correction = Step::Correct { item: 0, takes_back: false };
+    let steps = [paper(0, ["Ada", "Bob"]), correction, Step::EditMember { who: 1 }, paper(1, ["Bob", "Ada"])];
+    let mut story = motion(Secrecy::Open, steps);
+    // Two heads are more than half of three votes, so they could pass for a lost paper.
+    story.members[0].hundredths = 200;
+    story.agenda[0].paper = Some(Precedence::PaperWins);
+    story.agenda[0].questions = vec![ranking()];
+    assert_eq!(refusals(&story).await, Vec::<String>::new());
+}
+
+fn ranking() -> Question {
+    let options = vec!["Ada", "Bob", "Cyd"];
+    Question { method: CountMethodId::InstantRunoff, options, ties_fail: false, ..Question::plain_motion("Chair") }
+}
+
 /// Plays a story, and returns whether it has come to a case.
 async fn comes_to(case: Case, story: &Story) -> bool {
     let mut troupe = Troupe::default();
     let outcome = Box::pin(troupe.perform(story, None)).await;
     outcome.unwrap_or_else(|fault| panic!("{fault:?}\n{:#?}", troupe.diary)).cases.contains(&case)
+}
+
+#[tokio::test]
+async fn a_secret_ranking_is_held_for_the_sake_of_a_holder_alone() {
+    let hand = Hand::Office;
+    let arrivals = [Step::Arrive { who: 2, hand }, Step::Arrive { who: 3, hand }, Step::Open { item: 0 }];
+    let ballots = [cast(0, 0, "Ada"), cast(0, 4, "Ada"), cast(1, 1, "Bob"), cast(2, 2, "Cyd"), cast(3, 3, "Ada")];
+    let mut story = meeting([Step::Grant { who: 4, holder: 0, hand }], arrivals.into_iter().chain(ballots));
+    story.members = vec![story.members[0]; 5];
+    story.secrecy = Secrecy::Server;
+    story.agenda[0].questions = vec![ranking()];
+    assert!(comes_to(Case::HolderStandsOut, &story).await);
 }
 
 /// Two posts that nobody may hold together.

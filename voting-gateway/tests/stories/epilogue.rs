@@ -18,6 +18,7 @@ pub(crate) enum Case {
     TwoByElections,
     ByElectionAndRunOff,
     Recount,
+    /// The model knows no other reason to hold the result.
     HolderStandsOut,
     /// A quorum by weight, where heads would have given the other answer.
     WeightDecidesQuorum,
@@ -25,13 +26,12 @@ pub(crate) enum Case {
 }
 
 impl Case {
-    /// Those that the usual seeds must come to. The other has a story by hand.
-    pub(crate) const USUAL: [Self; 7] = [
+    /// Those that the usual seeds must come to. The others have stories by hand.
+    pub(crate) const USUAL: [Self; 6] = [
         Self::ByElection,
         Self::SittingMemberInLimit,
         Self::TwoByElections,
         Self::Recount,
-        Self::HolderStandsOut,
         Self::WeightDecidesQuorum,
         Self::EarlierLabel,
     ];
@@ -40,20 +40,22 @@ impl Case {
 /// Returns the cases that the year and its epilogue have come to.
 pub(crate) async fn play(site: &Site, year: &Year<'_>, diary: &mut Vec<String>) -> Checked<BTreeSet<Case>> {
     let mut cases = BTreeSet::new();
-    let office = site.office();
+    let reader = if year.model.story.is_members_only { site.office().client().clone() } else { site.device() };
     for counted in &year.counted {
-        if exports::check(office.client(), counted).await? {
+        if exports::check(&reader, counted).await? {
             cases.insert(Case::Recount);
         }
-        if holders::who_stands_out(counted).is_some() {
+        let is_held_anyway = counted.model.must_be_held(&counted.model.votes[counted.item]) == Some(true);
+        if holders::who_stands_out(counted).is_some() && !is_held_anyway {
             cases.insert(Case::HolderStandsOut);
         }
         if weight_decides_quorum(counted) {
             cases.insert(Case::WeightDecidesQuorum);
         }
-        if !year.earlier_labels.is_empty() {
-            cases.insert(Case::EarlierLabel);
-        }
+    }
+    // Without a result, nobody reads the bundle.
+    if !year.earlier_labels.is_empty() && !year.counted.is_empty() {
+        cases.insert(Case::EarlierLabel);
     }
     if year.model.story.desk.fills_vacancies {
         Box::pin(vacancies::fill(site, year, diary, &mut cases)).await?;

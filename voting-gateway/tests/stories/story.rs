@@ -344,7 +344,7 @@ pub(crate) enum Step {
     },
     /// Announces that draft, and opens it.
     AnnounceReplacement,
-    /// Gives a member a new postal address, in the member list and on the roll.
+    /// Gives a member a new postal address, in the member list and on the roll. The list also gets another weight.
     EditMember {
         who: Who,
     },

@@ -54,7 +54,10 @@ pub(crate) fn setting(story: &Story) -> Vec<String> {
     lines.extend(story.agenda.iter().enumerate().map(|(place, item)| format!("Vote {}: {}.", place + 1, describe_item(item))));
     lines.extend(story.nominated_item().map(|item| {
         let nominee = story.agenda[item].questions[0].last_candidate();
-        format!("Members nominate {nominee} for vote {}, and another nominee is refused.", item + 1)
+        format!(
+            "Members nominate {nominee} for vote {}, and another nominee is refused. {nominee} is off the roll for a while.",
+            item + 1
+        )
     }));
     lines
 }
@@ -219,7 +222,9 @@ pub(crate) fn step(model: &Model<'_>, step: &Step) -> String {
         Step::PrepareReplacement { stops: true } => "The organiser stops the election, and prepares its replacement".to_owned(),
         Step::PrepareReplacement { .. } => "The organiser prepares a replacement, and leaves the election running".to_owned(),
         Step::AnnounceReplacement => "The replacement is announced, and opens".to_owned(),
-        Step::EditMember { who } => format!("The office enters {}'s new postal address", Person(*who)),
+        Step::EditMember { who } => {
+            format!("The office enters {}'s new postal address, and another weight in the member list", Person(*who))
+        }
         Step::Practise => "The organiser practises with simulated voters".to_owned(),
         Step::Restart => "The server restarts".to_owned(),
         Step::BackUp => "The operator makes a backup".to_owned(),

@@ -37,7 +37,7 @@ pub(super) async fn fill(site: &Site, year: &Year<'_>, diary: &mut Vec<String>, 
     let home = site.office().election(year.home());
     let mut vacancies = vacancies_in(&home.vacancies().await?, year)?;
     let has_one_office = vacancies.iter().any(|vacancy| vacancy.question.own.has_one_office);
-    let run_off = open_run_off(year).filter(|_| has_one_office);
+    let run_off = if has_one_office { open_run_off(year) } else { None };
     let is_free = |vacancy: &Vacancy<'_>| run_off.is_none_or(|(_, title)| title != vacancy.question.title);
     let Some(place) = vacancies.iter().position(is_free) else { return Ok(()) };
     let mut vacancy = vacancies.remove(place);
@@ -69,7 +69,7 @@ pub(super) async fn fill(site: &Site, year: &Year<'_>, diary: &mut Vec<String>, 
             check_one_waits(&set_up().await?, &second).await?;
         }
         check_one_waits(&second, &set_up().await?).await?;
-    } else if let Some(other) = vacancies.last().filter(|_| has_one_office) {
+    } else if has_one_office && let Some(other) = vacancies.last() {
         let other = other.draft(site, &home, diary).await?;
         cases.insert(Case::TwoByElections);
         check_one_waits(&second, &other).await?;
@@ -92,9 +92,12 @@ fn vacancies_in<'a>(posts: &[PostHolders], year: &Year<'a>) -> Checked<Vec<Vacan
                 ensure!(!is_due, AByElectionFitsItsPost, "“{title}” is not among the posts {posts:?}.");
                 continue;
             };
-            let holders: BTreeSet<String> = sitting.iter().map(|name| model.spelling(title, name)).collect();
+            let mut holders: Vec<String> = sitting.iter().map(|name| model.spelling(title, name)).collect();
+            holders.sort();
+            let mut found = post.holders.clone();
+            found.sort();
             let vacant = question.seats - sitting.len() as u16;
-            let is_right = post.holders.iter().cloned().collect::<BTreeSet<_>>() == holders && post.vacant == vacant;
+            let is_right = found == holders && post.vacant == vacant;
             ensure!(is_right, AByElectionFitsItsPost, "{post:?} should have {holders:?}, and {vacant} vacant seats.");
             let mut resigned = Vec::new();
             if vacant == 0 || (!sitting.is_empty() && model.story.pick("resignation", 3) == 0) {
@@ -160,10 +163,13 @@ impl Vacancy<'_> {
         for employer in self.sitting.iter().filter_map(|name| employer_of(name)) {
             *held.entry(employer.to_owned()).or_default() += 1;
         }
-        let has_maximum = bylaws.limits.iter().any(|limit| limit.at_most == Some(1) && limit.held == held);
+        let has_right_maximum = match bylaws.limits.iter().find(|limit| limit.at_most.is_some()) {
+            Some(limit) => own.has_maximum && limit.at_most == Some(1) && limit.held == held,
+            None => !own.has_maximum,
+        };
         let reserves = bylaws.limits.iter().any(|limit| limit.at_least > limit.held_by(SOUTH));
         let must_reserve = own.minimum.is_some() && !self.sitting.iter().any(|name| is_from_the_south(name));
-        let is_right = has_maximum == own.has_maximum && reserves == must_reserve;
+        let is_right = has_right_maximum && reserves == must_reserve;
         ensure!(is_right, LimitsHoldAcrossRounds, "{:?} stay in office, but the limits are {:?}.", self.sitting, bylaws.limits);
         Ok(())
     }

@@ -18,6 +18,9 @@ use crate::story::own_rules::{DEFAULT, OpenLists};
 use crate::story::{FOR, Question, REOPEN};
 
 const COMMAND: &str = "# voting count BALLOTS ";
+/// The options that a story's rules can need. `--decided-by` changes no result.
+const KNOWN_OPTIONS: &str = "--decide --decided-by --edition --lot-question --majority --majority-of --max-score --method --motion \
+    --quorum --quorum-of --reopen --roll --roll-weight --rules --seats --seed --ties --weighted --withdrawn";
 
 /// Returns whether some question of a published round was recounted.
 pub(crate) async fn check(client: &Client, counted: &Counted<'_>) -> Checked<bool> {
@@ -29,22 +32,37 @@ pub(crate) async fn check(client: &Client, counted: &Counted<'_>) -> Checked<boo
             answer => answer?,
         };
         let BallotExport { ballots, rules, caveat, .. } = &export;
+        ensure!(
+            caveat.is_none() || may_have_caveat(counted, question),
+            TheExportGivesTheResult,
+            "A plain vote has a caveat:\n{rules}"
+        );
         let Some(command) = rules.lines().find_map(|line| line.strip_prefix(COMMAND)) else {
             ensure!(caveat.is_some(), TheExportGivesTheResult, "There is no command, and no reason:\n{rules}");
             continue;
         };
         let certified = certified(account, question);
         let found = match recount(&export, command) {
-            Ok(count) => winners(&count, question),
+            Ok(count) => {
+                is_recounted |= caveat.is_none();
+                winners(&count, question)
+            }
             // A file without a valid ballot is refused.
             Err(_) if account.weight == account.blank + account.invalid => BTreeMap::new(),
             Err(error) => return Err(Fault::new(Law::TheExportGivesTheResult, format!("{error}:\n{rules}\n{ballots}"))),
         };
         let is_right = found == certified || caveat.is_some();
         ensure!(is_right, TheExportGivesTheResult, "A recount elects {found:?}, not {certified:?}:\n{rules}\n{ballots}");
-        is_recounted |= caveat.is_none();
     }
     Ok(is_recounted)
+}
+
+/// A caveat excuses any recount, so it needs a cause: paper, own rules, or a majority of those present.
+fn may_have_caveat(counted: &Counted<'_>, question: &Question) -> bool {
+    let has_paper = !counted.model.votes[counted.item].paper.is_empty();
+    let has_own_rules = counted.model.story.questions().any(|question| !question.own.are_none());
+    let needs_attendance = question.majority.is_some_and(|majority| majority.base() == MajorityBase::Present);
+    has_paper || has_own_rules || needs_attendance
 }
 
 /// There is no file of sealed ballots, of paper that has only totals, or of a list whose people are all struck out.
@@ -86,9 +104,14 @@ fn with_seats(names: Vec<String>, seats_of: impl Fn(&str) -> Option<u16>, questi
     winners
 }
 
-/// Does what `voting count` does with these options. It knows only those that a story's rules can need.
+/// Does what `voting count` does with these options.
 fn recount(export: &BallotExport, command: &str) -> Result<FileCount, Box<dyn Error>> {
     let words = words(command);
+    for word in &words {
+        if word.starts_with("--") && !KNOWN_OPTIONS.split(' ').any(|option| option == word) {
+            return Err(format!("the stories do not know {word}").into());
+        }
+    }
     let all = |option: &str| -> Vec<String> { words.windows(2).filter(|two| two[0] == option).map(|two| two[1].clone()).collect() };
     let one = |option: &str| all(option).pop();
     let number = |option: &str| one(option).map(|text| text.parse::<u64>().unwrap());
@@ -100,14 +123,19 @@ fn recount(export: &BallotExport, command: &str) -> Result<FileCount, Box<dyn Er
     let mut rules = Rules::of(file.contest_method(None).unwrap_or(CountMethodId::Plurality));
     rules.seats = number("--seats").map(|seats| seats as u16);
     rules.withdrawn = all("--withdrawn");
-    rules.ties = one("--ties").map(|ties| if ties == "fail" { Ties::Fail } else { Ties::Lot });
+    rules.ties = match one("--ties").as_deref() {
+        Some("fail") => Some(Ties::Fail),
+        Some("lot") => Some(Ties::Lot),
+        Some(other) => return Err(format!("the stories do not know --ties {other}").into()),
+        None => None,
+    };
     rules.roll = number("--roll");
     rules.roll_weight = number("--roll-weight");
     rules.is_weighted = has("--weighted");
     rules.max_score = number("--max-score").map(|score| score as u16);
     rules.seed = one("--seed").map_or(Seed::File, |seed| Seed::parse(&seed));
     rules.thresholds.quorum_percent = number("--quorum").unwrap_or(0) as u8;
-    if has("--quorum-of") {
+    if one("--quorum-of").as_deref() == Some("weight") {
         rules.thresholds = rules.thresholds.with_quorum_of(QuorumOf::Weight);
     }
     if let Some(name) = one("--majority") {
@@ -137,7 +165,8 @@ fn majority(name: &str, base: Option<&str>) -> Result<RequiredMajority, Box<dyn 
     };
     Ok(match base {
         Some("with-abstentions") => share.of(MajorityBase::WithAbstentions),
-        Some(_) => share.of(MajorityBase::Entitled),
+        Some("entitled") => share.of(MajorityBase::Entitled),
+        Some(other) => return Err(format!("the stories do not know --majority-of {other}").into()),
         None => share,
     })
 }

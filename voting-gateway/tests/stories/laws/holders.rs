@@ -38,7 +38,7 @@ pub(crate) fn who_stands_out(counted: &Counted<'_>) -> Option<Who> {
         for (caster, own) in by_caster {
             let are_alike = own.iter().all(|ranking| *ranking == own[0]);
             let as_frequent = times.values().filter(|times| **times >= own.len()).count();
-            if are_alike && as_frequent == 1 && times.len() > 1 {
+            if own.len() > 1 && are_alike && as_frequent == 1 && times.len() > 1 {
                 return Some(caster);
             }
         }

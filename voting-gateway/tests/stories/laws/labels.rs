@@ -12,8 +12,8 @@ use crate::stage::Year;
 /// A candidate's name, a label, and its value.
 type Labels = BTreeSet<[String; 3]>;
 
-/// Each label in a bundle is on a final ballot, or was named by the check before the announcement.
-pub(crate) fn check(bundle: &[u8], year: &Year<'_>) -> Checked {
+/// Each label in a bundle is on a final ballot, or was named by the check before the announcement. That check names no others.
+pub(crate) fn check(bundle: &[u8], home: ElectionId, year: &Year<'_>) -> Checked {
     let mut published = Labels::new();
     let mut last_versions = BTreeMap::new();
     for (id, labels) in versions(bundle) {
@@ -23,9 +23,25 @@ pub(crate) fn check(bundle: &[u8], year: &Year<'_>) -> Checked {
         }
     }
     let on_ballots: Labels = last_versions.into_values().flatten().collect();
-    for [name, label, value] in published.difference(&on_ballots) {
+    let lost = &published - &on_ballots;
+    for [name, label, value] in &lost {
         let was_named = year.earlier_labels.iter().any(|named| named.label == *label && named.names.contains(name));
         ensure!(was_named, NoLabelIsPublishedInSilence, "The bundle has {label}={value} for {name}, and nobody was told.");
+    }
+    // A run-off or a replacement has a bundle of its own, which the check was not about.
+    if home != year.homes[0] || year.replacement == Some(home) {
+        return Ok(());
+    }
+    for named in &year.earlier_labels {
+        for name in &named.names {
+            let is_lost = lost.iter().any(|[other, label, _]| other == name && *label == named.label);
+            ensure!(
+                is_lost,
+                WhatPeopleAreToldIsTrue,
+                "The check warns of {} for {name}, but the bundle has {lost:?}.",
+                named.label
+            );
+        }
     }
     Ok(())
 }

@@ -93,7 +93,7 @@ async fn check_api_and_verifier(stage: &Stage<'_, '_>, home: ElectionId, rounds:
     ensure!(warnings.is_empty(), AnHonestMeetingGetsNoWarning, "The verifier warns of {warnings:?}.");
     proceedings::check_bundle(&bundle, whole.state(), &stage.year.model)?;
     desk::check_bundle(&bundle, home, &stage.year)?;
-    labels::check(&bundle, &stage.year)?;
+    labels::check(&bundle, home, &stage.year)?;
     if stage.story.is_meeting() {
         desk::check_corrections(stage, whole.state()).await?;
     }

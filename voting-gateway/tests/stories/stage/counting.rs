@@ -1,6 +1,7 @@
 //! From the close to the result: the tellers count the paper, and the trustees decrypt.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Write as _;
 
 use serde_json::json;
 use voting_client::Error;
@@ -11,13 +12,13 @@ use voting_core::CountMethodId;
 use voting_core::election::Phase as LedgerPhase;
 
 use super::organiser::REASON;
-use super::{Counted, Setback, Stage, until};
+use super::{Corrected, Counted, Setback, Stage, until};
 use crate::fault::{Checked, Fault, Law, ensure};
 use crate::laws;
 use crate::model::Phase;
 use crate::model::count::{Weighed, weight_of};
 use crate::story::own_rules::{OpenLists, employer_of};
-use crate::story::{Person, Question, SPOILT, label_of};
+use crate::story::{Name, Person, Question, SPOILT, decimal, full_name, label_of};
 
 impl Stage<'_, '_> {
     pub(super) async fn count(&mut self, item: usize) -> Checked {
@@ -129,8 +130,29 @@ impl Stage<'_, '_> {
         ensure!(set_aside == expected, TheResultIsTheModels, "The envelopes to set aside are {set_aside:?}, not {expected:?}.");
         for (place, question) in vote.rules.questions.iter().enumerate() {
             let envelopes = model.paper_answers(vote, place);
-            for teller in if envelopes.is_empty() { &[][..] } else { self.site.officers().await } {
-                teller.election(election.id()).count_paper_full(place as u16, &figures(question, &envelopes)).await?;
+            if envelopes.is_empty() {
+                continue;
+            }
+            let tellers = self.site.officers().await.clone().map(|officer| officer.election(election.id()));
+            let count = PaperCount {
+                question,
+                place: place as u16,
+                envelopes: &envelopes,
+                decimals: if question.is_by_head { 0 } else { model.decimals },
+            };
+            count.check_heads_are_refused(&tellers[0]).await?;
+            if question.is_ranked() {
+                count.check_file(&tellers[0], None).await?;
+                // Only a first question is ever corrected.
+                for &name in &question.options {
+                    let is_corrected = |made: &Corrected| made.id == election.id() && made.old == name;
+                    if place == 0 && self.year.corrections.iter().any(is_corrected) {
+                        count.check_file(&tellers[1], Some(name)).await?;
+                    }
+                }
+            }
+            for teller in tellers {
+                teller.count_paper_full(count.place, &figures(question, &envelopes)).await?;
             }
         }
         Ok(())
@@ -160,6 +182,57 @@ impl Stage<'_, '_> {
 fn may_hide_a_lot(question: &Question) -> bool {
     let is_pairwise = matches!(question.method, CountMethodId::RankedPairs | CountMethodId::Schulze);
     question.is_ranked() && (!question.own.are_none() || (is_pairwise && question.ties_fail))
+}
+
+/// The paper of one question, as its tellers have it before them.
+struct PaperCount<'a> {
+    question: &'a Question,
+    place: u16,
+    envelopes: &'a [Weighed],
+    decimals: u8,
+}
+
+impl PaperCount<'_> {
+    /// A teller overlooks the weights, and gives each paper one vote.
+    async fn check_heads_are_refused(&self, teller: &Election) -> Checked {
+        let one_vote = 10_u64.pow(self.decimals.into());
+        let heads: Vec<Weighed> = self.envelopes.iter().map(|(_, answer)| (one_vote, answer.clone())).collect();
+        if weight_of(&heads) == weight_of(self.envelopes) {
+            return Ok(());
+        }
+        let answer = teller.count_paper_full(self.place, &figures(self.question, &heads)).await.map(drop);
+        let is_refused = answer.as_ref().is_err_and(|error| error.has_code("paper_figures") || error.has_code("paper_exceeds"));
+        ensure!(is_refused, WhatIsForbiddenIsRefused, "A teller counts heads instead of weights, and gets {answer:?}.");
+        Ok(())
+    }
+
+    /// A teller's file gives the rankings that are on the paper. It has the names as they were announced, except the `corrected` one.
+    async fn check_file(&self, teller: &Election, corrected: Option<Name>) -> Checked {
+        let expected = figures(self.question, self.envelopes);
+        if expected.valid == 0 {
+            return Ok(());
+        }
+        let spell = |name: &Name| if corrected == Some(*name) { full_name(name) } else { (*name).to_owned() };
+        let mut file = String::new();
+        for (weight, answer) in self.envelopes {
+            if !answer.is_empty() && *answer != [SPOILT] {
+                let names: Vec<String> = answer.iter().map(spell).collect();
+                writeln!(file, "{}: {}", decimal(*weight, self.decimals), names.join(" > ")).unwrap();
+            }
+        }
+        let found = teller.read_ballot_file(self.place, file.as_bytes()).await?.figures;
+        let is_right = found.valid == expected.valid && by_ranking(&found) == by_ranking(&expected);
+        ensure!(is_right, TheResultIsTheModels, "A teller's file is read as {found:?}:\n{file}");
+        Ok(())
+    }
+}
+
+fn by_ranking(figures: &FiguresModel) -> BTreeMap<&[Vec<u16>], u64> {
+    let mut weights = BTreeMap::new();
+    for counted in figures.rankings.iter().flatten() {
+        *weights.entry(counted.ranking.as_slice()).or_default() += counted.weight;
+    }
+    weights
 }
 
 /// What honest tellers find in the envelopes.

@@ -40,7 +40,7 @@ impl Stage<'_, '_> {
             Step::AddLate { who } => self.add_singly(who).await,
             Step::EditMember { who } if is_allowed => self.edit_member(who).await,
             Step::EditMember { who } => {
-                self.office.members().put(&label_of(who), &details_of(self.story, who).with_postal(NEW_ADDRESS)).await?;
+                self.office.members().put(&label_of(who), &edited_details_of(self.story, who)).await?;
                 Ok(())
             }
             Step::Practise if !is_counting => Box::pin(self.practise()).await,
@@ -119,7 +119,7 @@ impl Stage<'_, '_> {
         // Other stories share the list, so it may have somebody else under this number.
         members.put(&label, &details_of(self.story, who)).await?;
         let before = roll.hand_out_link(&label).await?;
-        let saved = members.put(&label, &details_of(self.story, who).with_postal(NEW_ADDRESS)).await?;
+        let saved = members.put(&label, &edited_details_of(self.story, who)).await?;
         let outdated = saved.outdated_rolls.iter().find(|outdated| outdated.election == roll.id().to_string());
         let unnoticed = || Fault::new(Law::WhatPeopleAreToldIsTrue, "The organiser is not told that the roll is outdated.");
         members.update_roll(outdated.ok_or_else(unnoticed)?).await?;
@@ -142,6 +142,11 @@ impl Stage<'_, '_> {
         practice.end().await?;
         Ok(laws::desk::check_practice(took_part, &before, &self.site.traces(home).await)?)
     }
+}
+
+/// A new address, and one vote more. A roll that is announced takes only the address, so every count must go by the old weight.
+fn edited_details_of(story: &Story, who: Who) -> MemberDetails {
+    details_of(story, who).with_postal(NEW_ADDRESS).with_weight(decimal(story.members[who].hundredths + 100, 2))
 }
 
 /// What a secretary types for one member. It is what their row in a list says.

@@ -10,9 +10,9 @@ use voting_client::api::{
 use voting_core::seams::Clock as _;
 
 use super::organiser::REASON;
-use super::setting::{new_election, new_vote};
+use super::setting::{list_of, new_election, new_vote};
 use super::{Attempt, Stage};
-use crate::fault::{Fault, Law};
+use crate::fault::{Checked, Fault, Law, ensure};
 use crate::site::PERIOD;
 use crate::story::{NOMINATORS, REFUSED_NOMINEE, Who, label_of};
 
@@ -58,14 +58,30 @@ impl Stage<'_, '_> {
         self.nominations_of(nominee).await?.answer(number, &NomineeConsent::new(true)).await?;
         let page = self.nominations_of(seconder).await?;
         page.support(number, &NominationSupport::new(true)).await?;
-        office.decide(number, &NominationDecision::admit()).await?;
+        let admit = NominationDecision::admit();
+        self.check_needs_nominee("Admitting", office.decide(number, &admit)).await?;
+        office.decide(number, &admit).await?;
 
         let mut own = NewNomination::for_post(POST);
         own.name = Some(REFUSED_NOMINEE.to_owned());
         office.decide(page.propose(&own).await?.number, &NominationDecision::refuse(REASON)).await?;
+        self.check_needs_nominee("Closing", office.close_early()).await?;
         office.close_early().await?;
         self.sessions.clear();
         self.year.nominated_in = Some(home);
+        Ok(())
+    }
+
+    /// Takes the nominee off the roll, and tries something that must then be refused. They come back with a new link.
+    async fn check_needs_nominee<T>(&mut self, what: &str, attempt: impl Future<Output = voting_client::Result<T>>) -> Checked {
+        let [_, nominee, _] = NOMINATORS;
+        let roll = self.office.election(self.year.home());
+        roll.remove_voters([label_of(nominee)]).await?;
+        let answer = attempt.await.map(drop);
+        let is_refused = answer.as_ref().is_err_and(|error| error.has_code("nomination_not_allowed"));
+        ensure!(is_refused, WhatIsForbiddenIsRefused, "The nominee has left the roll. {what} gives {answer:?}.");
+        roll.enrol_from_file(list_of(self.story, [nominee].into_iter())).await?;
+        self.year.links.remove(&(roll.id(), label_of(nominee)));
         Ok(())
     }
 

@@ -92,7 +92,9 @@ impl Stage<'_, '_> {
         self.prepare_to_replace(&mut vote.contests);
         let mut earlier = vote.clone();
         earlier.contests = labelled;
-        if let Some(id) = self.year.ids[0].filter(|_| story.pick("labels", 2) == 0) {
+        if story.pick("labels", 2) == 0
+            && let Some(id) = self.year.ids[0]
+        {
             meeting.vote(id).replace_full(earlier).await?;
             meeting.vote(id).replace_full(vote).await?;
         } else {

@@ -20,7 +20,21 @@ pub(super) fn weave(mut story: Story, seed: u64) -> Story {
         weigh_a_quorum(&mut story);
     }
     seat_a_holder(&mut story, &mut dice);
+    if dice.chance(0.5) {
+        correct_a_name_on_paper(&mut story);
+    }
     story
+}
+
+/// The tellers of a ranking get a name with two spellings. It is corrected back, so that no later round inherits the correction.
+fn correct_a_name_on_paper(story: &mut Story) {
+    if story.steps.iter().any(|step| matches!(step, Step::Correct { .. })) {
+        return;
+    }
+    let Some(item) = story.agenda.iter().position(|rules| rules.paper.is_some() && rules.questions[0].is_ranked()) else { return };
+    if let Some(call) = story.steps.iter().position(|step| *step == Step::Open { item }) {
+        story.steps.insert(call + 1, Step::Correct { item, takes_back: true });
+    }
 }
 
 /// Where members have weights, the first question counts heads, and its quorum weighs them.
