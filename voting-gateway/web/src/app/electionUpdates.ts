@@ -1,19 +1,25 @@
-import { useQueryClient } from '@tanstack/react-query';
-import { useEffect } from 'react';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
+import { useEffect, useRef } from 'react';
 import { isDraft } from 'voting-sdk/api/phases';
 import type { Election } from 'voting-sdk/api/types';
+import type { LiveState } from '../live/react';
+import { getElectionDetails } from '../services/elections';
 import { reduceStatus, type Status } from '../services/live';
 import { useLive } from './live';
+
+/** How often a ballot that is about to be cast asks for withdrawals while the live connection is down. */
+const POLL_MS = 10_000;
 
 export type CachedElection = Pick<Election, 'id' | 'phase' | 'closes_at' | 'withdrawals'>;
 
 export const hasNewWithdrawals = ({ withdrawals }: Status, cached: CachedElection): boolean => withdrawals !== undefined && withdrawals > cached.withdrawals.length;
 
 /** Refetches an election when its live status meets a condition, or its wording is corrected. A draft has no live channel. */
-export function useRefetchWhen(election: CachedElection, condition: (status: Status, cached: CachedElection) => boolean): void {
+export function useRefetchWhen(election: CachedElection, condition: (status: Status, cached: CachedElection) => boolean): LiveState<Status> {
   const { id, phase } = election;
   const queries = useQueryClient();
-  const { data: status } = useLive(isDraft(phase) ? null : `election:${id}:status`, reduceStatus);
+  const live = useLive(isDraft(phase) ? null : `election:${id}:status`, reduceStatus);
+  const status = live.data;
   const isOld = status !== undefined && condition(status, election);
   useEffect(() => {
     if (isOld) void queries.invalidateQueries({ queryKey: ['election', id] });
@@ -22,7 +28,29 @@ export function useRefetchWhen(election: CachedElection, condition: (status: Sta
   useEffect(() => {
     if (corrected) void queries.invalidateQueries({ queryKey: ['election', id] });
   }, [corrected, id, queries]);
+  return live;
 }
 
-/** Refetches an election only after a withdrawal or a correction, so that other changes do not interrupt a voter. */
-export const useRefetchOnNewWording = (election: CachedElection): void => useRefetchWhen(election, hasNewWithdrawals);
+/**
+ * Refetches an election only after a withdrawal or a correction, so that other changes do not interrupt a voter. The gateway cannot
+ * refuse a sealed ballot for somebody who has withdrawn, so a page that may have missed the news asks before its ballot is cast.
+ */
+export function useRefetchOnNewWording(election: CachedElection, isAboutToCast: boolean): void {
+  const { id } = election;
+  const queries = useQueryClient();
+  const { data, error, since, stale } = useRefetchWhen(election, hasNewWithdrawals);
+  const hasGap = useRef(false);
+  // A first connection that is still being made is no gap: it begins with the current status.
+  if (stale || error || (data && since)) hasGap.current = true;
+  useQuery({
+    queryKey: ['withdrawals', id],
+    async queryFn() {
+      const { withdrawals } = await getElectionDetails(id);
+      if (withdrawals.length > election.withdrawals.length) void queries.invalidateQueries({ queryKey: ['election', id] });
+      return null;
+    },
+    enabled: isAboutToCast && hasGap.current,
+    staleTime: 0,
+    refetchInterval: stale && POLL_MS,
+  });
+}

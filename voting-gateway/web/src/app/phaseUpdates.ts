@@ -7,4 +7,4 @@ const hasChanged = (status: Status, cached: CachedElection): boolean =>
   differs(status.phase, cached.phase) || differs(status.closes_at, cached.closes_at) || hasNewWithdrawals(status, cached);
 
 /** Refetches an election when its phase or end changes, or its ballot does. */
-export const useRefetchOnChange = (election: CachedElection): void => useRefetchWhen(election, hasChanged);
+export const useRefetchOnChange = (election: CachedElection): void => void useRefetchWhen(election, hasChanged);

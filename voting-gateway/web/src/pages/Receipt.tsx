@@ -26,12 +26,12 @@ import { TimeText } from '../ui/TimeText';
 import { CancelReason } from './cancelled';
 import { FateNotice, isVoid } from './check/FateNotice';
 import { Stub } from './check/Stub';
-import { NoStorage } from './elections/Access';
 import { Extra, Remarks, Ruled } from './elections/Extras';
 import { MissingBallots, useOwnMissing } from './elections/Restores';
 import { useTranslated } from './elections/useTranslated';
 import { PartnerNote } from './partner';
 import { WayBack } from './shortLink';
+import { LeftOut } from './vote/LeftOut';
 import { readJournal } from './vote/station';
 import { Unsettled } from './vote/Unsettled';
 
@@ -140,6 +140,9 @@ export default function Receipt() {
   // The voter may take this receipt for that of a later ballot, which they left before it was recorded.
   const isLast = readJournal(`${accountId}.${id}`).length === 0;
   const counts = isLast && verdict === 'recorded' && (fate.data ? fate.data === 'counts' : !fate.error && !isContradicted);
+  // A ballot that had to wait for the network is sent as it was, even if somebody on it has withdrawn meanwhile.
+  const withdrawals = election?.withdrawals ?? [];
+  const isDone = counts && !onPaper && standing?.proxies_left === 0 && withdrawals.length === 0;
   // The gateway may be about to name a ballot that was cast on another device.
   if (receipt.data === null && !live.data && !live.error && !live.stale) return <Skeleton />;
   return (
@@ -148,7 +151,7 @@ export default function Receipt() {
         found ? (
           <Page
             title={found.isFromElsewhere ? back.label : t('title')}
-            lead={found.isFromElsewhere ? t('notFromHere') : counts && !onPaper && standing?.proxies_left === 0 && t('lead')}
+            lead={found.isFromElsewhere ? t('notFromHere') : isDone && t('lead')}
             mark={counts && !found.isFromElsewhere ? 'success' : undefined}
             narrow
           >
@@ -156,6 +159,7 @@ export default function Receipt() {
               <p>{t('another')}</p>
             </Unsettled>
             {onPaper || <FateNotice fate={fate.data} />}
+            <LeftOut withdrawals={withdrawals} />
             {fate.error && <ProblemNotice error={fate.error} onRetry={() => void fate.refetch()} />}
             {election?.proxies && <Extra part="proxies" election={election} brief isAfterOwn />}
             {election?.phase === 'open' && (
@@ -174,7 +178,7 @@ export default function Receipt() {
             )}
             {toResult}
             <WayBack isMain={!standing?.proxies_left} />
-            <Suspense>{!browserStorage.works() && <NoStorage of="receipt" />}</Suspense>
+            <Suspense>{!browserStorage.works() && <Extra part="noStorage" of="receipt" />}</Suspense>
             <Stub
               receipt={found.receipt}
               election={election}

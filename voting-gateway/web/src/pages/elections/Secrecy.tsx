@@ -1,12 +1,11 @@
-import { lazy, Suspense } from 'react';
+import { Suspense } from 'react';
 import { useTranslations } from 'use-intl';
 import { partnerOf } from 'voting-sdk/api/partner';
 import { isCancelled, isOver } from 'voting-sdk/api/phases';
 import { hasWeakThreshold, isMixed, secrecyLevel } from 'voting-sdk/api/secrecy';
 import type { Election } from 'voting-sdk/api/types';
 import { Notice } from '../../ui/Notice';
-
-const GroupRisks = lazy(() => import('../meeting/GroupRisks').then((module) => ({ default: module.GroupRisks })));
+import { Extra } from './Extras';
 
 /** Whether `Secrecy` is a warning, which must come before the button that casts. */
 export const mayExpose = (election: Election): boolean => !!election.weights_may_reveal || election.small_sums !== undefined;
@@ -35,7 +34,7 @@ export function Secrecy({ election, before }: { election: Election; before?: str
     <>
       <Notice tone="warning" title={t('weightsTitle')}>
         <p>{t('weightsBody')}</p>
-        <Suspense>{groups && <GroupRisks groups={groups} contests={election.contests} />}</Suspense>
+        <Suspense>{groups && <Extra part="groupRisks" groups={groups} contests={election.contests} />}</Suspense>
         {level === 'secret' && <p>{holder}</p>}
         {hasWeakThreshold(election) && <p>{t('secrecy.weak')}</p>}
       </Notice>

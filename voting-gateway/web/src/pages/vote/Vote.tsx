@@ -22,7 +22,6 @@ import { Skeleton } from '../../ui/Skeleton';
 import { absent } from 'voting-sdk/ballot/absent';
 import { type Castings, contentOf, type FilledBallot } from 'voting-sdk/vote/castings';
 import type { CertifiedSealing } from 'voting-sdk/vote/sealed/certified';
-import { NoStorage } from '../elections/Access';
 import { Extra, linked, QuestionTerms, Remarks, Ruled, Wording } from '../elections/Extras';
 import { OwnWeight } from '../elections/OwnWeight';
 import { GoneElection, MissingBallots } from '../elections/Restores';
@@ -93,8 +92,6 @@ function Voting({ election: listed, account }: { election: Election; account: Ac
   const queries = useQueryClient();
   const [location, navigate] = useLocation();
   const search = new URLSearchParams(useSearch());
-  // An option withdrawn during voting is disabled and removed from the draft.
-  useRefetchOnNewWording(listed);
   const contests = currentContests(election);
   const { reached, draftOf: storedDraftOf, change, pass, forget } = useDrafts(account.id, election);
   const draftOf = (place: number) => withoutWithdrawn(storedDraftOf(place), withdrawnIn(contests[place] as Contest));
@@ -116,6 +113,8 @@ function Voting({ election: listed, account }: { election: Election; account: Ac
   const place = asked[step] ?? -1;
   const contest = contests[place];
 
+  // An option withdrawn during voting is disabled and removed from the draft.
+  useRefetchOnNewWording(listed, reviewing);
   // Connect before casting, so that progress events arrive in time.
   useLive(reviewing || casting ? 'me' : null, reduceMe);
 
@@ -161,7 +160,7 @@ function Voting({ election: listed, account }: { election: Election; account: Ac
     >
       {step === 0 && <EarlierFate election={election} />}
       {step === 0 && election.hasVoted && !election.standing?.paper && <Extra part="again" id={election.id} />}
-      <Suspense>{step === 0 && (wallet.isInMemory() || !tabStorage.works()) && <NoStorage of="ballot" />}</Suspense>
+      <Suspense>{step === 0 && (wallet.isInMemory() || !tabStorage.works()) && <Extra part="noStorage" of="ballot" />}</Suspense>
       {step === 0 && <MissingBallots election={election} />}
       {step === 0 && election.standing?.paper && <Extra part="standing" of={election.standing.paper} />}
       <Remarks of={election} question={place} isLater={step > 0} />

@@ -8,7 +8,8 @@ import { isOver } from 'voting-sdk/api/phases';
 import type { Election } from 'voting-sdk/api/types';
 import { mandatesIn, type Standing } from 'voting-sdk/meeting/standing';
 import { isSettled } from 'voting-sdk/vote/castings';
-import { isDue } from '../../../services/elections';
+import { useRefetchOnNewWording } from '../../../app/electionUpdates';
+import { canVote, isDue } from '../../../services/elections';
 import { useAccount } from '../../../session';
 import { Notice } from '../../../ui/Notice';
 import { useCastings } from '../../vote/useCastings';
@@ -107,6 +108,7 @@ function Whole({ seat, election, standing, isAfterOwn }: SeatedProps) {
   const lostStep = useLostStep(seat, standing);
   useNews(standing, standingNews);
   usePreloading(mandates.length > 0);
+  useRefetchOnNewWording(election, mandates.some(canVote));
   return (
     <div className={isAfterOwn ? 'stack no-print' : 'stack'}>
       <LostBallots
