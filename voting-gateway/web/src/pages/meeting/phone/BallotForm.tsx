@@ -4,6 +4,7 @@ import { useTranslations } from 'use-intl';
 import { currentContests } from 'voting-sdk/api/elections';
 import type { Election } from 'voting-sdk/api/types';
 import type { Mandate } from 'voting-sdk/meeting/standing';
+import { Button } from '../../../ui/Button';
 import { Notice } from '../../../ui/Notice';
 import { linked, QuestionTerms, Ruled, Wording } from '../../elections/Extras';
 import { mayExpose, Secrecy } from '../../elections/Secrecy';
@@ -11,11 +12,13 @@ import { useTranslated } from '../../elections/useTranslated';
 import { CastButton } from '../../vote/CastButton';
 import { ContestField } from '../../vote/ContestField';
 import { corrected } from '../../vote/corrected';
+import { LeftOut } from '../../vote/LeftOut';
 import { draw } from '../../vote/optionOrder';
 import { needsSubtitles } from '../titles';
 import {
   asks,
   ballotsOf,
+  changedAnswers,
   type Drafts,
   draftIn,
   type FormDraft,
@@ -44,6 +47,7 @@ interface BallotFormProps {
 export function BallotForm({ election: original, mandates, optional, drafts, isByName, onCast, children }: BallotFormProps) {
   const election = useTranslated(corrected(original));
   const t = useTranslations('phone.form');
+  const voting = useTranslations('vote');
   const form = useRef<HTMLDivElement>(null);
   const [entered, setEntered] = useState<FormDraft>(() => drafts.get(original.id) ?? { answers: {} });
   // Ballots that were cast may differ, so changing one must not change the others.
@@ -56,12 +60,21 @@ export function BallotForm({ election: original, mandates, optional, drafts, isB
   const sheets = sheetsOf(mandates, isSame && isSeveral);
   const toCast = sheetsToCast(contests, sheets, answers, optional);
   const ballots = ballotsOf(contests, toCast, answers);
+  const changed = changedAnswers(contests, sheets, answers);
+  // No review follows, so one press would cast what is left of the ballot after a withdrawal.
+  const isUnseen = ballots !== null && Object.keys(changed).length > 0;
   const others = mandates.flatMap((mandate) => mandate.for ?? []);
   const showsNames = isByName && !election.sealing;
 
   const enter = (next: FormDraft): void => {
     setEntered(next);
     if (Object.keys(next.answers).length > 0) drafts.set(original.id, next);
+  };
+  const acceptChanges = (): void => {
+    enter({ ...entered, answers: { ...answers, ...changed } });
+    form.current
+      ?.querySelector<HTMLElement>('fieldset input:not(:disabled), fieldset select:not(:disabled), fieldset button:not(:disabled)')
+      ?.focus();
   };
   const whoseOf = (sheet: Sheet): string | undefined => {
     if (sheets.length === 1) return undefined;
@@ -133,11 +146,20 @@ export function BallotForm({ election: original, mandates, optional, drafts, isB
             </section>
           );
         })}
-        <CastButton answers={given} validate={validate} onCast={() => ballots && onCast(ballots)}>
-          {isSeveral || others.length > 0
-            ? t('castSeveral', { count: toCast.flatMap((sheet) => sheet.mandates).length })
-            : t('cast')}
-        </CastButton>
+        {isUnseen ? (
+          <>
+            <LeftOut withdrawals={election.withdrawals} />
+            <div>
+              <Button onClick={acceptChanges}>{voting('continue')}</Button>
+            </div>
+          </>
+        ) : (
+          <CastButton answers={given} validate={validate} onCast={() => ballots && onCast(ballots)}>
+            {isSeveral || others.length > 0
+              ? t('castSeveral', { count: toCast.flatMap((sheet) => sheet.mandates).length })
+              : t('cast')}
+          </CastButton>
+        )}
         <div className="small muted stack-tight">
           <p>{t(election.revote === 'last-counts' ? 'revote' : 'once')}</p>
           {!showsNames && !mayExpose(election) && <Secrecy election={election} />}

@@ -6,6 +6,7 @@ import { type Mandate, type Standing, underMandate } from 'voting-sdk/meeting/st
 import { contentOf, type FilledBallot, isSettled } from 'voting-sdk/vote/castings';
 import { isDue } from '../../../services/elections';
 import { Button } from '../../../ui/Button';
+import { LeftOut } from '../../vote/LeftOut';
 import { useCastings } from '../../vote/useCastings';
 import type { Marked } from './answers';
 import { BallotForm } from './BallotForm';
@@ -45,6 +46,7 @@ export function Ballots({ seat, standing, vote, election, mandates, losses, isBy
     (mandate) => election && !left.includes(mandate) && mandate.standing?.status === 'can-vote-again',
   );
   const asked = mandates.filter((mandate) => left.includes(mandate) || (isChanging && renewable.includes(mandate)));
+  const isDone = asked.length === 0 && castings.some(({ state }) => state.at === 'recorded');
 
   // The button that had the focus is gone.
   useEffect(() => {
@@ -63,6 +65,8 @@ export function Ballots({ seat, standing, vote, election, mandates, losses, isBy
         <Outcomes seat={seat} only={(one) => one.slot.vote === vote && !isSettled(one)} />
         <Recorded seat={seat} vote={vote} rules={election} mandates={mandates} left={left} losses={losses} withOwn={withOwn} />
       </div>
+      {/* A ballot that had to wait for the network was sent as it was, even if somebody on it had withdrawn meanwhile. */}
+      {withOwn && election && isDone && <LeftOut withdrawals={election.withdrawals} />}
       {/* It stays mounted, so that the choices are still there if the ballot cannot be sent. */}
       {election && asked.length > 0 && (
         <div hidden={isCasting}>

@@ -1,6 +1,6 @@
 import { fireEvent, screen, waitFor } from '@testing-library/dom';
 import { useState } from 'react';
-import { expect, it, vi } from 'vitest';
+import { afterEach, expect, it, vi } from 'vitest';
 import { show } from '../../ruled/testing';
 import { VoteBody } from './VoteCard';
 
@@ -23,10 +23,17 @@ const contest = {
   thresholds: { majority: 'most-votes', quorum_percent: 0, quorum_of: 'voters', ties: 'lot' },
 };
 const election = { id: 'v', title: 'Chair', description: '', contests: [contest], withdrawals: [] };
-const none: never[] = [];
-const castings = { current: () => none, subscribe: () => () => undefined, cast: vi.fn() };
+let sent: object[] = [];
+const castings = { current: () => sent, subscribe: () => () => undefined, cast: vi.fn() };
 const member = { id: 'm', booth: { accountId: 'a' }, election: async () => election };
 const context = { seat: { member, castings, drafts: new Map() }, meeting: { id: 'm', votes: [] }, standing: { votes: [] } };
+
+afterEach(() => {
+  contest.max = 1;
+  sent = [];
+  castings.cast.mockClear();
+  context.seat.drafts.clear();
+});
 
 function Phone() {
   const [withdrawals, setWithdrawals] = useState<object[]>([]);
@@ -51,4 +58,39 @@ it('casts no ballot for a candidate who withdraws while it is on the screen', as
   expect([bob.checked, bob.disabled]).toEqual([false, true]);
   fireEvent.click(screen.getByText('Cast my vote'));
   expect(castings.cast).not.toHaveBeenCalled();
+});
+
+it('casts what a withdrawal has left of a ballot only after the member has been told', async () => {
+  contest.max = 2;
+  await show(<Phone />, ['phone']);
+  for (const name of [/Ada/, /Bob/]) {
+    const box = await screen.findByRole<HTMLInputElement>('checkbox', { name });
+    fireEvent.click(box);
+    await waitFor(() => expect(box.checked).toBe(true));
+  }
+  fireEvent.click(screen.getByText('Withdraw'));
+  expect((await screen.findByRole('alert')).textContent).toMatch(/Bob.*Can no longer be elected: “Has moved”/);
+  expect(screen.queryByText('Cast my vote')).toBeNull();
+  fireEvent.click(screen.getByText('Continue'));
+  expect(document.activeElement).toBe(screen.getByRole('checkbox', { name: /Ada/ }));
+  fireEvent.click(await screen.findByText('Cast my vote'));
+  expect(castings.cast.mock.calls).toMatchObject([[{ selections: [{ marks: [0] }] }]]);
+});
+
+it('does not hold up a ballot that a withdrawal has not changed', async () => {
+  await show(<Phone />, ['phone']);
+  const ada = await screen.findByRole<HTMLInputElement>('radio', { name: /Ada/ });
+  fireEvent.click(ada);
+  await waitFor(() => expect(ada.checked).toBe(true));
+  fireEvent.click(screen.getByText('Withdraw'));
+  await screen.findByText(/Has moved/);
+  fireEvent.click(screen.getByText('Cast my vote'));
+  expect(castings.cast).toHaveBeenCalledOnce();
+});
+
+it('tells a member whose ballot is recorded of a withdrawal', async () => {
+  sent = [{ id: 'c', slot: { vote: 'v', proxy: 0 }, state: { at: 'recorded', receipt: {} } }];
+  await show(<Phone />, ['phone']);
+  fireEvent.click(await screen.findByText('Withdraw'));
+  expect((await screen.findByRole('alert')).textContent).toMatch(/Bob.*Can no longer be elected: “Has moved”/);
 });

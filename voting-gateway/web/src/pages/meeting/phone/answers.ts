@@ -54,6 +54,19 @@ export const fieldOf = ({ name }: Sheet, place: number): string => `${name}.${pl
 export const draftIn = (answers: Answers, sheet: Sheet, contest: Contest, place: number): Draft =>
   withoutWithdrawn(answers[fieldOf(sheet, place)] ?? EMPTY, withdrawnIn(contest));
 
+/** Returns the answers on these sheets that a withdrawal has changed since the member gave them, as they are now. */
+export function changedAnswers(contests: readonly Contest[], sheets: readonly Sheet[], answers: Answers): Answers {
+  const changed: Record<string, Draft> = {};
+  for (const sheet of sheets) {
+    for (const [place, contest] of contests.entries()) {
+      const field = fieldOf(sheet, place);
+      const draft = draftIn(answers, sheet, contest, place);
+      if (answers[field] && draft !== answers[field]) changed[field] = draft;
+    }
+  }
+  return changed;
+}
+
 const isAnswered = (contest: Contest, draft: Draft): boolean => draft.blank || numChosen(contest, draft) > 0;
 
 /** No review follows, so a question is blank only if the member has said so, or if it shows an abstention for every name. */
