@@ -128,7 +128,9 @@ pub(crate) fn rules(contest: &Contest, terms: &Terms, at: usize) -> Vec<String> 
         lines.push(more_for());
     }
     if thresholds.quorum_percent > 0 {
-        let needed = quorum_rule(thresholds.quorum_percent, thresholds.quorum_of() == QuorumOf::Weight);
+        // A contest's own quorum follows its ballots, even if an older program marked it as one of weight.
+        let is_by_weight = thresholds.quorum_of() == QuorumOf::Weight && !terms.question(at).is_by_head;
+        let needed = quorum_rule(thresholds.quorum_percent, is_by_weight);
         lines.push(language.labelled("minutes-facts-quorum", &needed));
     }
     // The majority alone decides a motion: with some, even a tie carries it.
@@ -180,7 +182,7 @@ mod tests {
     use voting_core::Digest;
     use voting_core::ballot::Selection;
     use voting_core::count::Roll;
-    use voting_core::election::{ElectionDefinition, Majority, Thresholds};
+    use voting_core::election::{ElectionDefinition, Majority, Question, Thresholds};
     use voting_core::tally::ElectionTally;
     use voting_core::testing::definition;
 
@@ -358,6 +360,15 @@ mod tests {
              Base for percentages: 100\nQuorum: met (votes: 90, needed: 50) · at least 50% of the votes of those entitled\n\
              Majority needed: 51\nElected: Ada\n"
         );
+    }
+
+    #[test]
+    fn a_quorum_that_counts_heads_is_not_stated_in_votes() {
+        let thresholds = Thresholds { quorum_percent: 60, ..Thresholds::default() }.with_quorum_of(QuorumOf::Weight);
+        let contest = asked(&["Ada", "Bob"], thresholds);
+        let by_head = Terms::default().with_questions(Vec::new(), vec![Question { is_by_head: true, ..Question::default() }]);
+        assert_eq!(rules(&contest, &by_head, 0)[0], "Quorum: at least 60% of those entitled");
+        assert_eq!(rules(&contest, &Terms::default(), 0)[0], "Quorum: at least 60% of the votes of those entitled");
     }
 
     #[test]

@@ -29,13 +29,18 @@ pub(crate) async fn warn_of_unanswered(election: &Election, out: &Output) -> boo
     if adds {
         out.warn(format!("a request to add voters is unanswered, and lapses when voting closes: voting voters late {id}"));
     }
-    let withdraws = election.withdrawals().await.is_ok_and(|all| all.requests.iter().any(|request| request.state == ASKED));
+    let withdraws = has_unanswered_withdrawal(election).await;
     if withdraws {
         out.warn(format!(
             "a request to withdraw a candidate is unanswered, so they are still in the count: voting elections withdraw {id}"
         ));
     }
     adds || withdraws
+}
+
+/// Whether a request to withdraw a candidate is known to be unanswered.
+pub(crate) async fn has_unanswered_withdrawal(election: &Election) -> bool {
+    election.withdrawals().await.is_ok_and(|all| all.requests.iter().any(|request| request.state == ASKED))
 }
 
 /// Warns of what agreeing to a request would do to the result, or to the secrecy of ballots.

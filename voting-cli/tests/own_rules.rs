@@ -190,6 +190,20 @@ fn an_export_says_why_another_office_leaves_it_without_a_command() {
 }
 
 #[test]
+fn an_export_with_options_named_like_headings_suggests_blt() {
+    let (_network, admin) = club();
+    let id =
+        draft(&admin, "--title Words --open --by-head --method approval --candidate Weight --candidate Votes --candidate Name");
+    admin.open(&id);
+    booth(&admin, &id)(1, "--choice Weight").exits(0);
+    admin.close(&id);
+    let table = admin.path("words.csv").display().to_string();
+    admin.run(&["export", &id, "--format", "csv", "-o", &table]).exits(0).on_stdout("export them with --format blt");
+    let file = admin.path("words.blt").display().to_string();
+    admin.run(&["export", &id, "--format", "blt", "-o", &file]).exits(0).on_stdout("Count them with");
+}
+
+#[test]
 fn a_list_gives_way_to_somebody_whose_name_was_corrected() {
     let (_network, admin) = club();
     let rules = admin.write(

@@ -57,3 +57,21 @@ fn two_tellers_count_the_paper_across_restarts() {
     let winners = [0, 1].map(|contest| result["contests"][contest]["options"][0]["name"].clone());
     assert_eq!(winners, ["Ada", "Dee"], "{result}");
 }
+
+#[test]
+fn an_export_says_that_its_recount_lacks_the_invalid_papers() {
+    let server = Server::start("");
+    let (ann, ben) = (server.administrator("ann@example.org"), server.administrator("ben@example.org"));
+    let id = ann.draft("Chair", &["--open", "--method", "instant-runoff", "--quorum", "80", "--paper", "first-wins"]);
+    ann.with_stdin("Member no;Name\n1;Member One\n2;Member Two\n3;Member Three\n", &["voters", "add", &id, "-"]).exits(0);
+    ann.publish_and_open(&id);
+    ann.run(&["paper", "mark", &id, "--voter", "1", "--voter", "2", "--voter", "3"]).exits(0);
+    ann.run(&["elections", "close", &id]).exits(0);
+    ann.run(&["paper", "settle", &id]).exits(0);
+    for teller in [&ann, &ben] {
+        teller.with_stdin("2: Ada\n", &["paper", "count", &id, "--file", "-", "--invalid", "1"]).exits(0);
+    }
+    eventually("the election goes on by itself", || ann.json(&["elections", "show", &id])["phase"] == "published");
+    let file = ann.path("chair.blt").display().to_string();
+    ann.run(&["export", &id, "--format", "blt", "-o", &file]).exits(0).on_stdout("The file leaves out the invalid ballots");
+}

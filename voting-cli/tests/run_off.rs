@@ -101,3 +101,31 @@ fn reopened_nominations_lead_to_a_new_election() {
     let id = created["id"].as_str().unwrap();
     admin.run(&["elections", "fill-vacancy", &first]).exits(0).says(&format!("New election: {id}"));
 }
+
+#[test]
+fn a_resignation_of_somebody_who_lost_names_the_holders() {
+    let (_network, admin) = club();
+    let id = draft(&admin, &format!("{CHAIR} --open"));
+    hold(&admin, &id, &["Ada", "Ada", "Bob"]);
+    admin.run(&["elections", "fill-vacancy", &id, "--resigned", "Bob"]).exits(2).says("Bob among its winners (Chair: Ada)");
+}
+
+#[test]
+fn a_run_off_and_a_replacement_name_an_unanswered_withdrawal() {
+    const UNANSWERED: &str = "A request to withdraw Ada has not been answered";
+    let (_network, admin) = club();
+    let first = draft(&admin, &format!("{CHAIR} --open"));
+    admin.open(&first);
+    admin.line(&format!("elections withdraw {first} --candidate Ada --reason Died")).exits(0);
+    let vote = booth(&admin, &first);
+    for (member, choice) in (1..).zip(["Ada", "Bob", "Cyd"]) {
+        vote(member, &format!("--choice {choice}")).exits(0);
+    }
+    admin.close(&first);
+    admin.line(&format!("elections run-off {first} --keep all")).exits(0).says(UNANSWERED);
+
+    let other = draft(&admin, "--title Auditor --candidate Ada --candidate Bob --candidate Cyd --open");
+    admin.open(&other);
+    admin.line(&format!("elections withdraw {other} --candidate Ada --reason Died")).exits(0);
+    admin.line(&format!("elections replace {other} --reason Mistake --stop")).exits(0).says(UNANSWERED);
+}

@@ -43,6 +43,31 @@ fn closing_a_vote_warns_of_an_unanswered_withdrawal() {
 }
 
 #[test]
+fn a_repeat_and_a_decision_warn_of_an_unanswered_withdrawal() {
+    let network = Network::start();
+    let admin = network.person("admin");
+    admin.line("meetings create --title Autumn").exits(0);
+    admin.with_stdin("Member no;Name\n1;Ann\n2;Ben\n3;Cem\n", &["voters", "add", "Autumn", "-"]).exits(0);
+    let ask = |options: &str| {
+        let line = format!("meetings ask Autumn --output json --by-name --candidate Ada --candidate Bob --candidate Cyd {options}");
+        admin.line(&line).exits(0).json()["id"].as_str().unwrap().to_owned()
+    };
+    let early = ask("--title Chair --later");
+    admin.line("meetings announce Autumn --yes").exits(0);
+    admin.line("meetings open-vote Autumn Chair --early").exits(0);
+    admin.line(&format!("elections withdraw {early} --candidate Ada --reason Died")).exits(0);
+    admin.line("meetings open Autumn").exits(0);
+    admin.line("meetings check-in Autumn 1 2 3").exits(0);
+    let decided = admin.line("meetings decide Autumn Chair --by hands --elected Ada").exits(0);
+    decided.on_stderr("a request to withdraw a candidate is unanswered");
+
+    let called = ask("--title Auditor");
+    admin.line(&format!("elections withdraw {called} --candidate Bob --reason Ineligible")).exits(0);
+    admin.line("meetings close-vote Autumn --wait 60 --yes").exits(0);
+    admin.line("meetings repeat Autumn").exits(0).on_stderr("A request to withdraw Bob has not been answered");
+}
+
+#[test]
 fn counting_by_head_warns_of_a_roll_without_weights_and_the_cancelled_vote_shows_no_turnout() {
     let network = Network::start();
     let admin = network.person("admin");

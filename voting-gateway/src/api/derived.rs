@@ -143,7 +143,11 @@ impl DerivedApi {
             }
         };
         let charter = next.as_ref().map_or_else(|| vote.charter(), |next| next.charter.clone());
-        let mut differences = next.map(|next| next.differences.into_sentences()).unwrap_or_default();
+        let mut differences = Vec::new();
+        if let Some(next) = next {
+            differences = next.differences.into_sentences();
+            differences.extend(self.0.elections.unanswered_withdrawals(&[&*vote], &charter).await?);
+        }
         differences.extend(meetings.notes_before_call(&meeting, &charter));
         differences.extend(Box::pin(self.0.nominations.departed_nominees(&vote)).await);
         Ok(Json(Fields::<VoteDifferences> { differences }.build()))

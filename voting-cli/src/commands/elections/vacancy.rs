@@ -92,12 +92,29 @@ fn choose<'a>(posts: &'a [PostHolders], args: &Args, election: &Election) -> Res
                 "publish the result or close the meeting first; if a run-off is set up, finish it or delete its draft. {AFTER_MOTION}"
             ),
         )),
+        [] if args.question.is_none() => Err(CliError::usage(
+            format!("no post has {} among its winners ({})", args.resigned.join(" and "), holders_of(posts)),
+            format!(
+                "name the winners of one post, as they are spelt here. A post is not listed if it was never voted on, or is waiting \
+                 for a run-off, a casting vote or a held-back result. {AFTER_MOTION}"
+            ),
+        )),
         [] => Err(CliError::usage(
-            "no post has that title, or those winners, unless it was never voted on, or is waiting for a run-off, a casting vote or a held-back result",
+            "no post has that title, unless it was never voted on, or is waiting for a run-off, a casting vote or a held-back result",
             format!("{AFTER_MOTION} See the decided posts and their winners: {list}"),
         )),
         _ => Err(CliError::usage("several posts match", format!("give --question the post's number in this list: {list}"))),
     }
+}
+
+/// Writes `Chair: Ada; Auditors: Bob, Cyd`.
+fn holders_of(posts: &[PostHolders]) -> String {
+    let mut parts = Vec::new();
+    for post in posts {
+        let names = if post.holders.is_empty() { "nobody".to_owned() } else { post.holders.join(", ") };
+        parts.push(format!("{}: {names}", post.title));
+    }
+    parts.join("; ")
 }
 
 fn describe(posts: &[PostHolders], election: &Election) -> String {

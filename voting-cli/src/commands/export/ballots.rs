@@ -89,10 +89,19 @@ pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: 
         context.out.note(format!("ballot files have whole numbers, so one vote is {} in this file and in its count", scale.one()));
     }
     let (file, rules_file) = (args.out.display().to_string(), rules_file.map(|path| path.display().to_string()));
-    let counting = match &rules_file {
-        Some(rules) => recount::command(&election, at, (file.as_str(), rules.as_str()), is_weighted),
-        None => recount::plain_command(&election, at, &file, is_weighted),
+    let count = |path: &str| match &rules_file {
+        Some(rules) => recount::command(&election, at, (path, rules.as_str()), is_weighted),
+        None => recount::plain_command(&election, at, path, is_weighted),
     };
+    let mut counting = count(&file);
+    // In a table, an option with a name such as `Total` reads as a heading. BLT has no headings.
+    if args.format != Contents::Blt
+        && let Err(reason) = &mut counting
+        && let Some(trial) = trial_as_blt(&ballots, folder.path())
+        && count(&trial).is_ok()
+    {
+        reason.push_str(". These ballots can be recounted if you export them with --format blt");
+    }
     let mut answer = json!({
         "election": id, "file": args.out, "question": contest.title, "ballots": chosen.len(), "command": counting.as_ref().ok(),
     });
@@ -113,6 +122,13 @@ pub(super) async fn save(args: &Args, client: &Client, id: ElectionId, context: 
         };
         format!("{}{next}\n", fields(&rows))
     })
+}
+
+/// Writes the ballots to a temporary folder as BLT, and returns the file's path. It is only for advice, so a failure is no error.
+fn trial_as_blt(ballots: &BallotFile, folder: &Path) -> Option<String> {
+    let path = folder.join("ballots.blt");
+    std::fs::write(&path, ballots.to_blt().ok()?).ok()?;
+    Some(path.display().to_string())
 }
 
 /// Warns of ballots that choose a list and strike out everyone on it.

@@ -6,7 +6,7 @@ use serde::Deserialize;
 use serde_json::Value;
 use voting_client::api::{ResultAccount, Scale, counted_ballots};
 use voting_core::count::findings::Findings;
-use voting_core::state::ElectionState;
+use voting_core::state::{ElectionState, PaperContest};
 
 use crate::output::sanitize;
 
@@ -24,6 +24,9 @@ pub(super) fn command(election: &ElectionState, at: usize, files: (&str, &str), 
         let differs = "counting the file does not give the certified result";
         return Err(match counted_ballots::why_it_differs(certified) {
             Some(why) => sanitize(&format!("{differs}. {why}")),
+            None if lacks_invalid_ballots(election, at) => {
+                format!("{differs}. The file leaves out the invalid ballots, which count towards the election's turnout")
+            }
             None => differs.to_owned(),
         });
     }
@@ -35,6 +38,14 @@ pub(super) fn plain_command(election: &ElectionState, at: usize, file: &str, is_
     let command = counted_ballots::plain_command(election, at, file, is_weighted);
     run(&command)?;
     Ok(command)
+}
+
+/// Whether the election has invalid ballots in this question. No file of ballots has a row for them.
+fn lacks_invalid_ballots(election: &ElectionState, at: usize) -> bool {
+    let counted = election.paper().and_then(|paper| paper.contests().get(at));
+    let on_paper = counted.and_then(PaperContest::agreed).map_or(0, |(_, figures)| figures.invalid);
+    let in_tally = election.tally().and_then(|tally| tally.0.get(at)).map_or(0, |tally| tally.overvotes);
+    on_paper > 0 || (counted_ballots::is_mixed(election, at) && in_tally > 0)
 }
 
 /// The part of a count's report that is compared.

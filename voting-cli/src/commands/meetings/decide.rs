@@ -7,6 +7,7 @@ use voting_client::api::{
     RoundStatus,
 };
 use voting_client::naming::is_same_title;
+use voting_client::office::Election;
 use voting_core::election::Phase;
 
 use super::{FloorArg, MeetingArg};
@@ -17,6 +18,7 @@ use crate::documents::TextArgs;
 use crate::exit::{CliError, Result};
 use crate::output::Output;
 use crate::proceedings::{describe_decision, describe_outcome, quote};
+use crate::requests::has_unanswered_withdrawal;
 
 const FIGURES: &str = "Figures, if the hands were counted";
 
@@ -111,7 +113,8 @@ pub(super) struct RetractArgs {
 
 pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
     let mut new = args.declaration()?;
-    let (meeting, shown) = args.which.meeting.shown(&context.client()?).await?;
+    let client = context.client()?;
+    let (meeting, shown) = args.which.meeting.shown(&client).await?;
     new.subject = args.subject(&shown, &context.out)?;
     if new.subject.is_none() {
         new.title.clone_from(&args.title);
@@ -121,6 +124,10 @@ pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
     args.confirm_tie(&shown, &context.out)?;
     if let Some(subject) = &new.subject {
         args.confirm_held_tie(&shown, subject, &context.out)?;
+        if let Some(vote) = latest_vote(&shown, subject) {
+            let election = meeting.vote(client.parse_id(vote)?).election();
+            args.confirm_withdrawal(&election, &context.out).await?;
+        }
     }
     let decision = meeting.decide(&new).await?;
     if let Some(reason) = &decision.unchecked_reason {
@@ -202,6 +209,18 @@ impl Args {
         self.consent.confirm(out, "Give it anyway?", "nothing was recorded")
     }
 
+    /// Asks before a decision ends a vote in which somebody has asked to withdraw a candidate, because it may elect them.
+    async fn confirm_withdrawal(&self, vote: &Election, out: &Output) -> Result<()> {
+        if !has_unanswered_withdrawal(vote).await {
+            return Ok(());
+        }
+        out.warn(format!(
+            "a request to withdraw a candidate is unanswered, so this decision can still elect them: voting elections withdraw {}",
+            vote.id()
+        ));
+        self.consent.confirm(out, "Record it anyway?", "nothing was recorded")
+    }
+
     /// Points to the casting vote before tied hands go on record, because only a retraction could make way for it afterwards.
     fn confirm_tie(&self, meeting: &Meeting, out: &Output) -> Result<()> {
         let is_tie = self.by == Manner::Hands && self.rejected && self.in_favour.is_some() && self.in_favour == self.against;
@@ -241,6 +260,12 @@ impl Args {
         }
         Ok(Some(item.id.clone()))
     }
+}
+
+/// Returns the id of the latest vote on the item that a decision is about, if it has any.
+fn latest_vote<'a>(meeting: &'a Meeting, subject: &str) -> Option<&'a str> {
+    let item = meeting.agenda.iter().find(|item| item.id == subject || item.votes.iter().any(|id| id == subject))?;
+    item.votes.last().map(String::as_str)
 }
 
 /// Returns the item that a title means. Only a whole title does, because a matter from the floor may begin like an item.

@@ -296,3 +296,27 @@ fn reported_tie(tie: &TieModel) -> Option<TieAccount> {
     let plain = TieAccount::new(tie.round, tie.options.clone(), stake, ended_by, tie.picked.clone());
     Some(TieAccount { decided_in: tie.decided_in, ..plain })
 }
+
+#[cfg(test)]
+mod tests {
+    use voting_core::Digest;
+    use voting_core::count::{QuorumOf, Roll, Thresholds};
+    use voting_core::tally::ElectionTally;
+    use voting_core::testing::definition;
+
+    use super::{counted, judge};
+    use crate::QuorumBase;
+
+    #[test]
+    fn a_quorum_that_counted_heads_is_not_called_one_of_weight() {
+        let mut rules = definition(1, &["Ada", "Bob"]);
+        rules.contests[0].thresholds = Thresholds { quorum_percent: 60, ..Thresholds::default() }.with_quorum_of(QuorumOf::Weight);
+        let roll = Roll { voters: 4, weight: Some(4) };
+        let (report, outcomes) = ElectionTally::new(&rules).count_for(roll, &rules, Digest([0; 32]));
+        for (is_by_head, expected) in [(false, QuorumBase::Weight), (true, QuorumBase::Voters)] {
+            let mut facts = counted(&rules.contests[0], &report.contests[0], Some(&outcomes[0]), roll);
+            facts.circumstances.is_by_head = is_by_head;
+            assert_eq!(judge(facts).quorum.map(|quorum| quorum.of), Some(expected));
+        }
+    }
+}

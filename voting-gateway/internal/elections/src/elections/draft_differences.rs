@@ -1,4 +1,5 @@
 //! Tells the organiser of a replacement, a run-off or a by-election how its draft differs from the earlier election, as both stand now.
+//! Any draft is also warned of a quorum that would not count as it was set.
 
 use voting_api::VoteDifference;
 use voting_core::election::Phase;
@@ -6,7 +7,7 @@ use voting_core::state::ElectionState;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_ledger::ledger::visibility::is_listed;
 
-use super::derive::{Differences, difference, gone_from_lists, in_every_language, listed, number_of, standing};
+use super::derive::{Differences, difference, gone_from_lists, in_every_language, listed, number_of, quorums_of_heads, standing};
 use super::service::Elections;
 
 /// The largest roll whose groups are compared. That reads all of it, each time that the draft is shown.
@@ -18,6 +19,12 @@ impl Elections {
         if draft.phase() > Phase::Ready || !is_listed(draft) {
             return Vec::new();
         }
+        let mut sentences = self.compared_with_earlier(draft, may_see_roll).await;
+        sentences.extend(quorums_of_heads(&draft.charter()));
+        sentences
+    }
+
+    async fn compared_with_earlier(&self, draft: &ElectionState, may_see_roll: bool) -> Vec<VoteDifference> {
         if let Some(earlier) = self.rolls.lineage().predecessor(draft.id()) {
             return self.of_replacement(&earlier, draft, may_see_roll).await;
         }
@@ -49,7 +56,13 @@ impl Elections {
         for name in &mended.withdrawn_strangers {
             sentences.push(difference("result-change-cancelled-withdrawal", &[("name", name)]));
         }
-        if self.run_offs().last_cancelled(earlier.id(), contest).is_some() {
+        let cancelled = self.run_offs().last_cancelled(earlier.id(), contest);
+        let rounds: Vec<&ElectionState> = [Some(earlier), cancelled.as_deref()].into_iter().flatten().collect();
+        match self.unanswered_withdrawals(&rounds, &draft.charter()).await {
+            Ok(more) => sentences.extend(more),
+            Err(problem) => sentences.push(not_compared(&problem)),
+        }
+        if cancelled.is_some() {
             sentences.push(match self.cancelled_with_roll(earlier.id(), contest).await {
                 Ok(Some(_)) => difference("result-change-cancelled-roll", &[]),
                 Ok(None) => difference("result-change-cancelled-roll-lost", &[]),
@@ -63,7 +76,10 @@ impl Elections {
         let mut sentences = gone_from_lists(earlier, &draft.charter());
         sentences.extend(Differences::between(&standing(earlier), &draft.charter()).into_sentences());
         // A failure must not hide the draft, which may be where it has to be mended.
-        for found in [self.missing_seats(earlier, draft).await, self.changed_groups(earlier, draft, may_see_roll).await] {
+        let requests = self.unanswered_withdrawals(&[earlier], &draft.charter()).await;
+        let seats = self.missing_seats(earlier, draft).await;
+        let groups = self.changed_groups(earlier, draft, may_see_roll).await;
+        for found in [requests, seats, groups] {
             match found {
                 Ok(more) => sentences.extend(more),
                 Err(problem) => sentences.push(not_compared(&problem)),

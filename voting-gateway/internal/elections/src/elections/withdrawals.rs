@@ -4,9 +4,9 @@
 //! the reason public.
 
 use serde::{Deserialize, Serialize};
-use voting_api::ChangeRisk;
 use voting_api::codes::Code;
-use voting_core::election::Phase;
+use voting_api::{ChangeRisk, VoteDifference};
+use voting_core::election::{Charter, Phase};
 use voting_core::entry::{Act, Determination, MAX_REASON_BYTES, Wording};
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
@@ -16,6 +16,7 @@ use voting_gateway_base::text::check_reason;
 use voting_gateway_rolls::proposals::{Proposal, Request, Resolution};
 use voting_gateway_rolls::roll::risks_of_withdrawal;
 
+use super::derive::difference;
 use super::own_rules::default_option;
 use super::service::Elections;
 
@@ -59,6 +60,13 @@ impl Withdrawal {
         }
         let lists = election.definition().contests.get(at)?.options.len();
         self.option.checked_sub(u16::try_from(lists).ok()?)
+    }
+
+    fn place(&self, election: &ElectionState) -> Wording {
+        match self.person(election) {
+            Some(person) => Wording::Person { question: self.contest, person },
+            None => Wording::Option { question: self.contest, option: self.option },
+        }
     }
 
     fn is_applied(&self, election: &ElectionState) -> bool {
@@ -153,4 +161,41 @@ impl Elections {
     pub async fn withdrawal_requests(&self, id: ElectionId) -> Result<Vec<Request<Withdrawal>>, Problem> {
         Ok(self.proposals.requests(id).await?)
     }
+
+    /// Names those who stand in `next`, although somebody has asked in one of the `rounds` before it to withdraw them, and nobody
+    /// has answered.
+    pub async fn unanswered_withdrawals(&self, rounds: &[&ElectionState], next: &Charter) -> Result<Vec<VoteDifference>, Problem> {
+        let mut sentences = Vec::new();
+        for &round in rounds {
+            for request in self.withdrawal_requests(round.id()).await? {
+                let place = request.proposal.place(round);
+                let Some(name) = round.wording(&place) else { continue };
+                // A meeting's next round has the words that ballots were bound to, and an election's the corrected ones.
+                let original = round.original_wording(&place).unwrap_or(name);
+                if request.answer.is_none() && (stands_in(next, name) || stands_in(next, original)) {
+                    let sentence = difference("result-change-unanswered-withdrawal", &[("name", name)]);
+                    if !sentences.contains(&sentence) {
+                        sentences.push(sentence);
+                    }
+                }
+            }
+        }
+        Ok(sentences)
+    }
+}
+
+/// Whether somebody can be elected in any question, as an option or on a closed list.
+fn stands_in(charter: &Charter, name: &str) -> bool {
+    for (at, contest) in charter.definition.contests.iter().enumerate() {
+        let bylaws = charter.terms.bylaws(at);
+        if bylaws.has_closed_lists() && bylaws.labels_of(name).is_some() {
+            return true;
+        }
+        for (index, option) in (0_u16..).zip(&contest.options) {
+            if option.name == name && !contest.withdrawn.contains(&index) {
+                return true;
+            }
+        }
+    }
+    false
 }

@@ -14,6 +14,7 @@ mod differences;
 mod history;
 mod posts;
 mod question_differences;
+mod quorum;
 mod sheet;
 #[cfg(test)]
 mod tests;
@@ -30,6 +31,7 @@ pub use self::corrections::{carried_corrections, carried_from, carry_corrections
 pub use self::differences::Differences;
 pub use self::history::History;
 pub(crate) use self::posts::CalledPost;
+pub(crate) use self::quorum::quorums_of_heads;
 use self::sheet::{Sheet, with_sheets};
 pub(crate) use self::vacancy::{Holder, Member, Vacancy};
 pub use self::words::{difference, in_every_language, listed, number_of};
@@ -105,6 +107,9 @@ fn derive_from(
     let is_new_ballot = matches!(start, Start::Afresh | Start::Replacement(_) | Start::NextYear(_) | Start::Vacancy(_));
     // Saving the new charter would drop unneeded labels too, but the differences would not say so.
     let first = if is_new_ballot { with_needed_labels(first) } else { first };
+    // A further round keeps the rules of its first, and a practice those of the real vote.
+    let is_new_election = matches!(start, Start::Replacement(_) | Start::NextYear(_) | Start::Vacancy(_));
+    let first = if is_new_election { quorum::with_intended_quorums(first) } else { first };
     let charter = change(first.with_nominations_of(&announced))?;
     let corrected = || reworded(charter.clone(), &carried_corrections(source, &charter));
     let mut differences = match start {

@@ -9,11 +9,17 @@ use voting_gateway_mail::template::own_rules::{Place, read_back};
 use voting_gateway_statements::counted;
 use voting_wording::{Language, Rule};
 
+use super::quorum::{intended_quorum, with_intended_quorum};
 use super::sheet::Sheet;
 use super::words::{difference, in_every_language, listed, number_of};
 
 pub(super) fn compare(old: &Sheet, new: &Sheet) -> Vec<VoteDifference> {
-    let mut comparison = Comparison { old, new, found: Vec::new() };
+    // Compared piece by piece, a mended quorum would read as if it had become 0%.
+    let is_mended = new.contest.thresholds.quorum_percent == 0
+        && intended_quorum(old).is_some_and(|quorum| new.bylaws.conditions.contains(&quorum));
+    let mended = is_mended.then(|| with_intended_quorum(old.clone()));
+    let mut comparison = Comparison { old: mended.as_ref().unwrap_or(old), new, found: Vec::new() };
+    comparison.note(is_mended, "result-change-quorum-of-weight");
     comparison.options();
     comparison.closed_lists();
     comparison.contest();

@@ -2,14 +2,16 @@
 
 use serde_json::{from_value, json};
 use voting_api::{NO_START, awaits_nominations, kept_places};
-use voting_core::count::RequiredMajority;
+use voting_core::count::bylaws::Condition;
+use voting_core::count::{QuorumOf, RequiredMajority, Thresholds};
 use voting_core::election::{Charter, Contest, CountMethodId, ElectionDefinition, Question, VoteOf};
 use voting_core::ids::{Digest, ElectionId};
 use voting_core::time::Timestamp;
 
 use super::afresh::without_withdrawn;
 use super::posts::{for_next_year, with_called_seats};
-use super::{Differences, History};
+use super::quorum::with_intended_quorums;
+use super::{Differences, History, quorums_of_heads};
 use crate::elections::by_head::by_head;
 
 fn charter(contests: Vec<Contest>) -> Charter {
@@ -109,6 +111,37 @@ fn next_year_counts_by_weight_again_unless_the_organiser_edited_the_vote() {
     let next = |last: &Charter| for_next_year(last.clone(), last, &History::of(&[weighted.clone(), last.clone()]));
     assert_eq!(sentences(&changed, &next(&changed)), ["“Chair”: Votes count by weight, not one for each voter."]);
     assert_eq!(next(&edited), edited);
+}
+
+fn with_quorum(quorum_percent: u8, of: QuorumOf) -> Charter {
+    let thresholds = Thresholds { quorum_percent, ..Thresholds::default() }.with_quorum_of(of);
+    charter(vec![Contest { thresholds, ..post("Chair", 1, &["Ada", "Bob"]) }])
+}
+
+#[test]
+fn an_older_quorum_of_weight_in_a_vote_by_head_is_warned_of_or_mended() {
+    let old = by_head(with_quorum(60, QuorumOf::Weight));
+    let warnings = quorums_of_heads(&old);
+    assert_eq!(warnings.len(), 1);
+    assert!(warnings[0].message.starts_with("“Chair”: The quorum counts voters"), "{warnings:?}");
+
+    let new = with_intended_quorums(old.clone());
+    new.check().unwrap();
+    assert_eq!(new.definition.contests[0].thresholds, Thresholds::default());
+    let quorum: Condition = from_value(json!({"measure": "turnout", "needs": "60/100", "by": "weight"})).unwrap();
+    assert_eq!(new.terms.bylaws(0).conditions, [quorum]);
+    assert!(quorums_of_heads(&new).is_empty());
+    let expected = "“Chair”: The quorum now counts by weight, as it was meant to. In the earlier election, it counted voters.";
+    assert_eq!(sentences(&old, &new), [expected]);
+}
+
+#[test]
+fn every_other_quorum_stays_as_it_is() {
+    let poll = by_head(with_quorum(0, QuorumOf::Weight));
+    for sound in [with_quorum(60, QuorumOf::Weight), by_head(with_quorum(60, QuorumOf::Voters)), poll] {
+        assert!(quorums_of_heads(&sound).is_empty());
+        assert_eq!(with_intended_quorums(sound.clone()), sound);
+    }
 }
 
 #[test]
