@@ -229,6 +229,39 @@ async fn the_office_is_warned_of_a_nominee_who_leaves_the_roll_after_the_close()
     club.gateway.stop().await;
 }
 
+#[tokio::test]
+async fn a_nomination_does_not_pass_on_with_a_member_number() {
+    let club = Club::start().await;
+    let election = club.call(Draft::new("Board"), json!({})).await;
+    let proposal = from_value(json!({"post": 1, "label": "2", "proposer": "1"})).unwrap();
+    let number = election.nominations().propose(&proposal).await.unwrap().number;
+    let rename = async |name: &str| election.correct_voter("2", &from_value(json!({"name": name})).unwrap()).await.unwrap();
+    let consent = NomineeConsent::new(true);
+
+    rename("Tom Lee").await;
+    assert!(club.member(&election, "Tom").await.answer(number, &consent).await.is_err());
+    let refusal = election.nominations().decide(number, &NominationDecision::admit()).await.unwrap_err();
+    assert!(refusal.to_string().contains("Ben Lee is no longer on the roll"), "{refusal}");
+    club.stand(&election, "Tom").await;
+
+    rename("Benn Lee").await;
+    club.member(&election, "Benn").await.answer(number, &consent).await.unwrap();
+    election.nominations().decide(number, &NominationDecision::admit()).await.unwrap();
+    club.gateway.stop().await;
+}
+
+#[tokio::test]
+async fn a_nominee_who_has_left_the_group_that_may_stand_is_not_admitted() {
+    let club = Club::start().await;
+    let election = club.call(Draft::new("Board"), json!({"may_stand": [{"column": "Employer", "value": "Ben"}]})).await;
+    let number = club.stand(&election, "Cem").await;
+    let list = "Member no;Name;Email;Employer\n2;Ben Lee;ben@example.org;Ben\n3;Cem Lee;cem@example.org;Acme\n";
+    club.office.members().import(&MemberImport::new(list).group_by(["Employer"])).await.unwrap();
+    let refusal = election.nominations().decide(number, &NominationDecision::admit()).await.unwrap_err();
+    assert!(refusal.to_string().contains("Cem Lee is no longer in a group that may stand"), "{refusal}");
+    club.gateway.stop().await;
+}
+
 /// Calls for motions that need a seconder, until a moment that the returned clock passes with [`PAST_THE_DEADLINE`].
 async fn motions_with_a_clock() -> (Club, Election, Arc<ManualClock>) {
     let mut clock = Arc::<ManualClock>::default();

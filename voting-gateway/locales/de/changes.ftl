@@ -168,4 +168,5 @@ result-change-joined-group =
        *[other] { $names } sind jetzt in der Gruppe „{ $group }“ und dürfen über deren Fragen abstimmen.
     }
 result-change-nominee-left = „{ $title }“: { $name } wurde vorgeschlagen, ist aber nicht mehr stimmberechtigt, und nur Mitglieder dürfen kandidieren. Prüfen Sie, ob die Person noch gewählt werden darf.
+result-change-nominee-left-group = „{ $title }“: { $name } wurde vorgeschlagen, gehört aber zu keiner Gruppe mehr, die kandidieren darf. Prüfen Sie, ob die Person noch gewählt werden darf.
 result-change-not-compared = Nicht alles ließ sich vergleichen: { $reason }.

@@ -186,4 +186,5 @@ result-change-joined-group =
        *[other] { $names } are now in the group “{ $group }”, and can vote on its questions.
     }
 result-change-nominee-left = “{ $title }”: { $name } was nominated, but is no longer on the roll, and only members may stand. Check whether they may still be elected.
+result-change-nominee-left-group = “{ $title }”: { $name } was nominated, but is no longer in a group that may stand. Check whether they may still be elected.
 result-change-not-compared = Not everything could be compared: { $reason }.

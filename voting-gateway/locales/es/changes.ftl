@@ -168,4 +168,5 @@ result-change-joined-group =
        *[other] { $names } están ahora en el grupo «{ $group }» y pueden votar en sus preguntas.
     }
 result-change-nominee-left = «{ $title }»: se admitió la candidatura de { $name }, pero ya no figura en el censo, y solo pueden presentarse los miembros. Compruebe si sigue siendo elegible.
+result-change-nominee-left-group = «{ $title }»: se admitió la candidatura de { $name }, pero ya no pertenece a un grupo que pueda presentarse. Compruebe si sigue siendo elegible.
 result-change-not-compared = No se ha podido comparar todo: { $reason }.

@@ -168,4 +168,5 @@ result-change-joined-group =
        *[other] { $names } font désormais partie du groupe « { $group } » et peuvent voter sur ses questions.
     }
 result-change-nominee-left = « { $title } » : la candidature de { $name } a été admise, mais cette personne ne figure plus sur la liste électorale, et seuls les membres peuvent se présenter. Vérifiez si elle est encore éligible.
+result-change-nominee-left-group = « { $title } » : la candidature de { $name } a été admise, mais cette personne n’appartient plus à un groupe autorisé à se présenter. Vérifiez si elle est encore éligible.
 result-change-not-compared = Tout n’a pas pu être comparé : { $reason }.

@@ -176,9 +176,8 @@ impl Book {
     /// Somebody who has declined counts too, so that they are not asked again.
     fn check_is_new(&self, new: &Nomination) -> Result<(), Problem> {
         let is_same = |known: &Nomination| match (&known.nominee, &new.nominee) {
-            (Some(one), Some(other)) if one.label.is_some() || one.email.is_some() => {
-                one.label == other.label && one.email == other.email
-            }
+            (Some(one), Some(other)) if one.label.is_some() => other.label.as_ref().is_some_and(|label| one.is(label, &other.name)),
+            (Some(one), Some(other)) if one.email.is_some() => other.label.is_none() && one.email == other.email,
             _ => spelling(&known.name) == spelling(&new.name),
         };
         if !self.of_post(new.post).any(|known| known.number != new.number && !known.is_withdrawn && is_same(known)) {
@@ -349,7 +348,7 @@ impl Book {
             return Ok(changed);
         }
         if asked.admitted {
-            self.check_is_member(known)?;
+            self.check_may_still_stand(known)?;
             check_complete(&tally, known)?;
             changed.ballot_names.push(known.name.clone());
         }
@@ -357,13 +356,26 @@ impl Book {
         Ok(changed)
     }
 
-    /// Refuses a nominee who has left the roll, where only members may stand.
-    pub(super) fn check_is_member(&self, nomination: &Nomination) -> Result<(), Problem> {
-        let has_left = nomination.nominee_label().is_some_and(|label| self.departed.contains(label));
-        if has_left && self.call.rules.outsiders != Some(true) {
-            return Err(Problem::worded(Code::NominationNotAllowed, "refusal-nominee-left", &[("name", &nomination.name)]));
-        }
-        Ok(())
+    /// Refuses a nominee who has left the roll, where only members may stand, or the groups that may stand.
+    pub(super) fn check_may_still_stand(&self, nomination: &Nomination) -> Result<(), Problem> {
+        let refusal = if self.has_left_roll(nomination) {
+            "refusal-nominee-left"
+        } else if self.has_left_groups(nomination) {
+            "refusal-nominee-left-group"
+        } else {
+            return Ok(());
+        };
+        Err(Problem::worded(Code::NominationNotAllowed, refusal, &[("name", &nomination.name)]))
+    }
+
+    /// It is no obstacle where outsiders may stand.
+    pub(super) fn has_left_roll(&self, nomination: &Nomination) -> bool {
+        let Some(Nominee { label: Some(label), name, .. }) = &nomination.nominee else { return false };
+        self.call.rules.outsiders != Some(true) && self.departed.has_left_roll(label, name)
+    }
+
+    pub(super) fn has_left_groups(&self, nomination: &Nomination) -> bool {
+        nomination.nominee_label().is_some_and(|label| self.departed.of_groups.contains(label))
     }
 }
 

@@ -1,13 +1,13 @@
 //! What is stored about an election's nominations, and the people who act on it.
 
-use std::collections::HashSet;
-
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 use voting_api::{MemberGroup, NominationRules, NominationStage, PostOutcome};
 use voting_core::ids::{Digest, ElectionId, PartitionId};
 use voting_core::time::Timestamp;
 use voting_gateway_base::text::one_line;
+
+use super::leavers::{Leavers, may_be_same_person};
 
 /// The default limit of a statement: about a minute's reading.
 const STATEMENT_WORDS: u32 = 300;
@@ -23,8 +23,7 @@ pub(super) struct Book {
     pub(super) nominations: Vec<Nomination>,
     /// Whether the election or the meeting has gone past the point where its ballots can change.
     pub(super) is_over: bool,
-    /// The labels of the supporters and nominees who are no longer on the roll.
-    pub(super) departed: HashSet<String>,
+    pub(super) departed: Leavers,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -296,6 +295,12 @@ impl Nomination {
     }
 }
 
+impl Nominee {
+    pub(super) fn is(&self, label: &str, name: &str) -> bool {
+        self.label.as_deref() == Some(label) && may_be_same_person(&self.name, name)
+    }
+}
+
 impl Signed {
     pub(super) fn is(&self, label: &str) -> bool {
         self.erased.is_none() && self.label == label
@@ -332,7 +337,7 @@ impl Actor {
     }
 
     pub(super) fn has_signed(&self, signed: &Signed) -> bool {
-        self.label().is_some_and(|label| signed.is(label))
+        self.member.as_ref().is_some_and(|member| signed.is(&member.label) && may_be_same_person(&member.name, &signed.name))
     }
 
     pub(super) fn is_proposer(&self, nomination: &Nomination) -> bool {
@@ -340,7 +345,12 @@ impl Actor {
     }
 
     pub(super) fn is_nominee(&self, nomination: &Nomination) -> bool {
-        self.outsider == Some(nomination.number) || (self.member.is_some() && self.label() == nomination.nominee_label())
+        if let (Some(member), Some(nominee)) = (&self.member, &nomination.nominee)
+            && nominee.is(&member.label, &member.name)
+        {
+            return true;
+        }
+        self.outsider == Some(nomination.number)
     }
 
     pub(super) fn supports(&self, nomination: &Nomination) -> bool {

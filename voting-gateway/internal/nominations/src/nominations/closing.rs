@@ -30,7 +30,7 @@ impl Book {
         }
         for nomination in &self.nominations {
             if nomination.is_admitted() && !nomination.is_withdrawn {
-                self.check_is_member(nomination)?;
+                self.check_may_still_stand(nomination)?;
             }
         }
         if let Some((post, _)) = self.call.posts.iter().zip(&slates).find(|(_, slate)| slate.outcome == PostOutcome::MustExtend) {

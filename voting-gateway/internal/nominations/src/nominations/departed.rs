@@ -1,4 +1,4 @@
-//! Warns the office of nominees who have left the roll since nominations closed.
+//! Warns the office of nominees who have left the roll, or the groups that may stand, since nominations closed.
 //!
 //! The record is fixed by then, so their nominations can no longer be refused.
 
@@ -39,8 +39,11 @@ impl Nominations {
             for nomination in book.of_post(Some(post.number)) {
                 let was_admitted = nomination.is_admitted() && nomination.erased.is_none();
                 let stands = was_admitted && (is_filled || is_on_ballot(&nomination.name, &charter));
-                if stands && book.check_is_member(nomination).is_err() {
-                    sentences.push(difference("result-change-nominee-left", &[("title", &post.title), ("name", &nomination.name)]));
+                let values = [("title", post.title.as_str()), ("name", nomination.name.as_str())];
+                if stands && book.has_left_roll(nomination) {
+                    sentences.push(difference("result-change-nominee-left", &values));
+                } else if stands && book.has_left_groups(nomination) {
+                    sentences.push(difference("result-change-nominee-left-group", &values));
                 }
             }
         }

@@ -21,6 +21,7 @@ mod departed;
 mod filling;
 mod groups;
 mod guard;
+mod leavers;
 mod members;
 mod permissions;
 mod record;

@@ -1,6 +1,6 @@
 //! The service that keeps the nominations of all elections.
 
-use std::collections::HashSet;
+use std::collections::HashMap;
 use std::sync::Arc;
 
 use voting_api::codes::Code;
@@ -24,7 +24,8 @@ use voting_gateway_rolls::roll::{Rolls, Voter};
 
 use super::acts::Moment;
 use super::admission::Visitor;
-use super::book::{Actor, Book, Call, Member, Nomination, Post};
+use super::book::{Actor, Book, Call, Member, Nomination, Nominee, Post};
+use super::leavers::{Leavers, may_be_same_person};
 use super::reserved::ReservedSeat;
 use super::support::Tally;
 use super::{storage, view};
@@ -199,24 +200,46 @@ impl Nominations {
     pub(super) async fn find(&self, id: ElectionId) -> Result<Option<(Book, Condition)>, Problem> {
         let Some((book, unchanged)) = storage::read(self.store.as_ref(), id).await? else { return Ok(None) };
         let is_over = is_over(&*self.ledgers.current(id)?);
-        let departed = if is_over { HashSet::new() } else { self.departed(&book).await? };
+        let departed = if is_over { Leavers::default() } else { self.departed(&book).await? };
         Ok(Some((Book { is_over, departed, ..book }, unchanged)))
     }
 
-    /// Returns the supporters and nominees who are no longer on the roll. They count again if they come back.
-    async fn departed(&self, book: &Book) -> Result<HashSet<String>, Problem> {
-        let mut labels = HashSet::<String>::new();
-        for nomination in &book.nominations {
-            labels.extend(nomination.supports.iter().map(|support| support.by.label.clone()));
-            labels.extend(nomination.nominee_label().map(str::to_owned));
+    /// Returns the supporters and nominees who are no longer on the roll or in their group. They count again if they come back.
+    async fn departed(&self, book: &Book) -> Result<Leavers, Problem> {
+        let mut leavers = Leavers::default();
+        if book.nominations.is_empty() {
+            return Ok(leavers);
         }
-        if !labels.is_empty() {
-            let roll = self.rolls.directory(book.election).await?;
-            for label in roll.labels() {
-                labels.remove(label);
+        let roll = self.rolls.directory(book.election).await?;
+        let mut names = HashMap::<&str, Option<&str>>::new();
+        let mut people = Vec::new();
+        for nomination in &book.nominations {
+            people.extend(nomination.supports.iter().map(|support| (&support.by.label, &support.by.name)));
+            if let Some(Nominee { label: Some(label), name, .. }) = &nomination.nominee {
+                people.push((label, name));
             }
         }
-        Ok(labels)
+        names.extend(people.iter().map(|(label, _)| (label.as_str(), None)));
+        for (label, name) in roll.names() {
+            if let Some(known) = names.get_mut(label) {
+                *known = Some(name);
+            }
+        }
+        for (label, name) in people {
+            if !names[label.as_str()].is_some_and(|on_roll| may_be_same_person(on_roll, name)) {
+                leavers.of_roll.insert((label.clone(), name.clone()));
+            }
+        }
+        let Some(groups) = book.call.rules.may_stand.as_deref() else { return Ok(leavers) };
+        for nomination in &book.nominations {
+            if let Some(Nominee { label: Some(label), name, .. }) = &nomination.nominee
+                && !leavers.has_left_roll(label, name)
+                && !self.member(&book.call, &Voter::new(label)).await?.is_in(Some(groups))
+            {
+                leavers.of_groups.insert(label.clone());
+            }
+        }
+        Ok(leavers)
     }
 
     pub(super) async fn book(&self, id: ElectionId) -> Result<(Book, Condition), Problem> {

@@ -5,7 +5,7 @@
 //! Every write also replaces the call, provided that it is the version that was read. Rules span nominations, so of two gateways
 //! that have checked them against the same book, only one may write.
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::BTreeSet;
 
 use voting_api::MemberNomination;
 use voting_api::codes::Code;
@@ -18,6 +18,7 @@ use voting_gateway_base::problem::Problem;
 use voting_gateway_base::store::{RecordKind, Stored, from_json, to_json, was_written};
 
 use super::book::{Book, Call, Nomination};
+use super::leavers::Leavers;
 
 /// Attempts at a write. Each one that fails has lost to another gateway's.
 pub(super) const MAX_ATTEMPTS: usize = 100;
@@ -41,7 +42,7 @@ pub(super) async fn read(store: &dyn Store, election: ElectionId) -> Result<Opti
     // The call comes first, so that a write which this read has half seen has changed its version.
     let Some(call) = store.get(&call_key(election)?).await? else { return Ok(None) };
     let nominations = RecordKind::Nomination.list(store, &[&election], |_| true).await?;
-    let book = Book { election, call: from_json(&call.value)?, nominations, is_over: false, departed: HashSet::new() };
+    let book = Book { election, call: from_json(&call.value)?, nominations, is_over: false, departed: Leavers::default() };
     Ok(Some((book, Condition::Version(call.version))))
 }
 

@@ -40,7 +40,7 @@ impl<'a> Tally<'a> {
         let (mut seen, mut judged) = (HashSet::<&str>::new(), Vec::new());
         for support in nomination.supports.iter().filter(|support| support.by.erased.is_none()) {
             let is_alike = support.values.is_empty() || support.values.iter().any(|value| seen.contains(value.as_str()));
-            let obstacle = if !nomination.is_admitted() && self.book.departed.contains(&support.by.label) {
+            let obstacle = if !nomination.is_admitted() && self.book.departed.has_left_roll(&support.by.label, &support.by.name) {
                 Some(SupportObstacle::NotEntitled)
             } else if self.is_barred_candidate(nomination, &support.by.label) {
                 Some(SupportObstacle::Candidate)

@@ -1,5 +1,3 @@
-use std::collections::HashSet;
-
 use serde_json::{Value, from_value, json};
 use voting_api::codes::Code;
 use voting_api::{
@@ -19,6 +17,7 @@ use voting_gateway_mail::template::Language;
 use super::acts::{Candidate, Moment};
 use super::book::{Actor, Book, Member, Nomination};
 use super::call::{self, Scope};
+use super::leavers::Leavers;
 use super::support::Tally;
 
 const ELECTION: ElectionId = ElectionId([1; 16]);
@@ -44,7 +43,7 @@ fn book(rules: &Value) -> Book {
         call: call::read(&asked, &scope(40), None, &on(1)).unwrap(),
         nominations: Vec::new(),
         is_over: false,
-        departed: HashSet::new(),
+        departed: Leavers::default(),
     }
 }
 
@@ -462,7 +461,7 @@ fn a_nominee_who_has_left_the_roll_stands_only_where_outsiders_may() {
         let admitted = book.stand("Ada");
         let waiting = book.stand("Ben");
         book.admit(admitted).unwrap();
-        book.departed.extend(["ada".to_owned(), "ben".to_owned()]);
+        book.departed.of_roll.extend(["Ada", "Ben"].map(|name| (name.to_lowercase(), name.to_owned())));
         assert_eq!(book.admit(waiting).is_ok(), outsiders);
         book.refuse(waiting);
         assert_eq!(book.closing(Vec::new(), true, on(5).now).is_ok(), outsiders);

@@ -101,8 +101,9 @@ impl Directory {
         &self.people
     }
 
-    pub fn labels(&self) -> impl Iterator<Item = &str> {
-        self.people.iter().map(|person| &*person.label)
+    /// Returns each label with the plain spelling of its name, or of itself if it has none.
+    pub fn names(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.people.iter().map(|person| (&*person.label, &*person.name))
     }
 
     /// Labels of those whom mail does not reach, in order of name.
