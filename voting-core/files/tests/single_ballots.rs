@@ -318,7 +318,13 @@ fn rows_and_names_that_may_not_be_what_they_seem_get_a_note() {
         ("Candidate,Votes|Ada,50|Bob,45|Membership,210", "`Membership` is counted as a name"),
         ("Candidate,Votes|Ada,40|Bob,50|,|Year,2027", "`Year` is counted as a name"),
         ("Partij;Stemmen|Rood;1204|Blauw;880|Blanco;12|Kiesdeler;728", "`Kiesdeler` is counted as a name"),
-        ("Voter,Vote|1,Ada|2,Bob|3,Bob|,|Ada,1|Bob,2", "`Ada` is no number like those above it"),
+        ("Candidate,Votes|Ada,20|Bob,18|Want of official mark,3", "`Want of official mark` is counted as a name"),
+        ("Candidate,Votes|Ada,20|Bob,18|Arrived after the deadline,3", "`Arrived after the deadline` is counted as a name"),
+        ("Voter,Vote|1,Ada|2,Bob|3,Bob|,|Winner,Bob", "`Winner` is no number like those above it"),
+        (
+            "Voter,Vote,Seat|Ann,Ada,7|Ben,Bob,9|Cal,Bob,4|,Ada,1|,Bob,2",
+            "line 5: the row is counted as a ballot, although it names no",
+        ),
         ("Candidate,Votes,Status|Ada,50,Withdrawn|Bob,45,", "line 2: the remark `Withdrawn` has no effect"),
         ("Ballot,Choice,Remarks|1,Ada,|2,Ada,spoilt - signed|3,Bob,", "line 3: the remark `spoilt - signed` has no effect"),
         ("Voter,Vote|1,Ada Lark|2,Ada Lark|3,Bob Moor|4,Moor", "`Bob Moor` and `Moor` are counted as different"),
@@ -327,6 +333,48 @@ fn rows_and_names_that_may_not_be_what_they_seem_get_a_note() {
         assert_has(&plain("", text).unwrap().1, note);
     }
     assert_eq!(plain("", "Candidate,Votes|Ada,50|Bob,45|Total,95").unwrap().1.lines().count(), 1);
+}
+
+#[test]
+fn ordinary_names_and_the_options_of_a_poll_get_no_note() {
+    for rows in [
+        "Ada Lark,20|Bob van der Berg,18|Cyd della Rosa,3",
+        "Ada,20|Bob,18|None of the above,3",
+        "Ada,20|Bob,18|Re-open nominations,3",
+        "Build a shed,20|Wait,18|Mend the roof,3",
+    ] {
+        assert_eq!(plain("", &format!("Candidate,Votes|{rows}")).unwrap().1, "", "{rows}");
+    }
+}
+
+#[test]
+fn a_tally_below_the_ballots_is_refused() {
+    for tally in ["Ada,1|Bob,2", "Tally,|ADA,1|BOB,2", "Ada: 1,|Bob: 2,"] {
+        for ballots in ["Voter,Vote|1,Ada|2,Bob|3,Bob", "Voter,Vote|Ann,Ada|Ben,Bob|Cal,Bob", "Name,Vote|Ann,Ada|Ben,Bob|Cal,Bob"] {
+            assert_has(&plain("", &format!("{ballots}|,|{tally}")).unwrap_err(), "with `1` looks like a total");
+        }
+    }
+    // Candidates vote too.
+    assert_eq!(plain("", "Name,Age,Vote|Ada,41,Ada|Bob,52,Bob|Cal,39,Bob").unwrap().0, "Bob");
+}
+
+#[test]
+fn years_with_different_candidates_are_not_one_vote() {
+    let rules = "method = 'dhondt'\nseats = 2";
+    for [first, second] in [["2022", "2026"], ["2022-05-01", "2026-05-03"], ["1", "2"]] {
+        let text =
+            format!("year,list,candidate,votes|{first},Red,Ada,50|{first},Blue,Bob,10|{second},Red,Cyd,10|{second},Blue,Dan,30");
+        assert_has(&plain(rules, &text).unwrap_err(), &format!("`year` has both `{first}` and `{second}`"));
+        let text = format!("year,candidate,votes|{first},Ada,50|{first},Bob,10|{second},Cyd,11|{second},Dan,30");
+        assert_has(&plain("", &text).unwrap_err(), &format!("`year` has both `{first}` and `{second}`"));
+    }
+    for heading in ["seats", "year of birth"] {
+        assert_eq!(
+            plain("", &format!("candidate,votes,{heading}|Ada,50,1970|Bob,40,1970|Cyd,20,1981|Dan,9,1981")).unwrap().0,
+            "Ada"
+        );
+    }
+    assert_eq!(plain("", "candidate,votes,year|Ada,50,1970|Bob,40,1970|Cyd,20,1981|Dan,9,1990").unwrap().0, "Ada");
 }
 
 #[test]

@@ -23,7 +23,7 @@ mod irregular;
 mod meanings;
 #[cfg(feature = "reports")]
 mod motion;
-mod names;
+pub(crate) mod names;
 mod non_votes;
 mod note;
 mod numbered_csv;

@@ -220,8 +220,8 @@ impl Names {
                     && let Some(other) = display_names.get(usize::from(*second))
                     && one.line + other.line > 0
                 {
-                    let (one, other) = (&one.name, &other.name);
-                    notes.push(Note(format!("`{one}` and `{other}` are counted as different candidates; check that they are")));
+                    let names = format!("`{}` and `{}`", one.name, other.name);
+                    notes.push(Note(format!("{names} are counted as different candidates; check that they are")));
                 }
             }
         }
@@ -240,6 +240,12 @@ struct DisplayName {
 pub(super) fn key(tidied: &str) -> String {
     let key: String = distinct_part(tidied).nfkc().filter(|c| *c != '.').flat_map(char::to_lowercase).collect();
     if key.trim().is_empty() { tidied.to_owned() } else { key }
+}
+
+/// Whether the readers take two spellings for one name.
+#[must_use]
+pub fn is_same_name(one: &str, other: &str) -> bool {
+    key(&tidied(one)) == key(&tidied(other))
 }
 
 /// Strips from a key the Markdown and HTML that come along when a name is copied from a page: `**ada**`, `<b>ada</b>&nbsp;`.

@@ -197,7 +197,7 @@ fn phrase(text: &str) -> Option<Answer> {
             return None;
         }
     }
-    meaning.filter(|_| has_ballots || says_spoilt)
+    if has_ballots || says_spoilt { meaning } else { None }
 }
 
 /// Normalizes text to lower-case letters and digits, with one space between words.

@@ -21,8 +21,10 @@ const MAX_PASSES: u64 = 5;
 
 /// Whether the input is a zip archive other than a workbook.
 pub(super) fn detect(input: &mut Input<'_>) -> bool {
-    let is_zip = input.begin.starts_with(b"PK");
-    let Some(file) = input.bytes().ok().filter(|_| is_zip) else { return false };
+    if !input.begin.starts_with(b"PK") {
+        return false;
+    }
+    let Ok(file) = input.bytes() else { return false };
     let Ok(archive) = ZipArchive::<AnyFile<'_>>::new(Box::new(file)) else { return false };
     !["[Content_Types].xml", "content.xml"].iter().any(|part| archive.index_for_name(part).is_some())
 }

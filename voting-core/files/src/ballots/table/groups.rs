@@ -8,7 +8,10 @@ use std::collections::HashMap;
 use voting_count::MAX_OPTIONS;
 
 use super::contests::{Contests, is_a_place, names_a_contest};
-use super::people::headings::{MAX_COLUMNS, is_a_row_detail, names_a_list, names_a_station, names_part_of_a_name};
+use super::people::headings::{
+    MAX_COLUMNS, describes_a_person, is_a_row_detail, names_a_list, names_a_station, names_part_of_a_name,
+};
+use super::totals::names_votes;
 use super::vocabulary::folded;
 use crate::ballots::answers::side;
 use crate::ballots::words::has_word;
@@ -19,6 +22,9 @@ const MAX_CHARACTERS: usize = 200;
 /// Words in the heading of a column that sorts the candidates of one contest.
 const TRAITS: &str = "gender sex geschlecht sexe sexo affiliation incumbent result outcome winner gewählt ergebnis élu résultat";
 
+/// Words in the heading of a column whose numbers say how well somebody did.
+const GAINS: &str = "seats sitze mandate sièges escaños place rank";
+
 /// Cuts a cell short. It may stand for all the rows below it, and each of them copies it.
 pub(super) fn shortened(cell: &str) -> String {
     cell.chars().take(MAX_CHARACTERS).collect()
@@ -28,6 +34,8 @@ pub(super) fn shortened(cell: &str) -> String {
 #[derive(Default)]
 pub(super) struct Groups {
     pub(super) column: usize,
+    /// Whether numbers or dates name the groups, such as years or wards, rather than words.
+    are_numbered: bool,
     first_two: Contests,
     /// The group of the latest row, and the number of runs of rows with the same group.
     current: String,
@@ -39,7 +47,7 @@ pub(super) struct Groups {
 }
 
 impl Groups {
-    /// Returns one for each column that is not `taken`, unless its heading says what it has.
+    /// Returns those of words and of numbers for each column that is not `taken`, unless its heading says what it has.
     pub(super) fn of(headings: &[&str], taken: &[usize]) -> Vec<Self> {
         let mut all = Vec::new();
         for (column, heading) in headings.iter().enumerate().take(MAX_COLUMNS) {
@@ -48,6 +56,10 @@ impl Groups {
             let is_a_detail = is_a_row_detail(heading) || folded(heading).split(' ').any(is_a_trait);
             if !taken.contains(&column) && !is_known && !is_a_detail {
                 all.push(Self { column, ..Self::default() });
+                let is_a_figure = names_votes(heading) || heading.contains('%') || has_word(&folded(heading), GAINS);
+                if !is_a_figure && !describes_a_person(heading) {
+                    all.push(Self { column, are_numbered: true, ..Self::default() });
+                }
             }
         }
         all
@@ -55,8 +67,10 @@ impl Groups {
 
     /// Adds a row. `rival` is what competes for the seats: the name, or its list.
     pub(super) fn add(&mut self, cell: &str, line: u64, name: &str, rival: &str, votes: u64) {
+        let is_a_word = cell.contains(char::is_alphabetic) && !is_a_place(cell) && side(cell).is_none();
+        let names_a_group = if self.are_numbered { is_a_place(cell) } else { is_a_word };
         // A group may be named only in its first row.
-        if cell.contains(char::is_alphabetic) && !is_a_place(cell) && side(cell).is_none() {
+        if names_a_group {
             let group = folded(&shortened(cell));
             self.runs += usize::from(group != self.current);
             self.current = group;
@@ -75,8 +89,14 @@ impl Groups {
     /// Whether the groups look like contests.
     pub(super) fn are_contests(&self) -> bool {
         let contested = self.rival_in.values().filter(|rival| rival.is_empty()).count();
-        // An office may have a single candidate, but then the rows are in blocks. Those of an occupation or a town are scattered.
-        let are_contests = contested == self.rival_in.len() || (contested > 0 && self.runs == self.rival_in.len());
+        let are_blocks = self.runs == self.rival_in.len();
+        let are_contests = if self.are_numbered {
+            // Two neighbours may well have the same age.
+            contested == self.rival_in.len() || (are_blocks && 2 * contested > self.rival_in.len())
+        } else {
+            // An office may have a single candidate, but then the rows are in blocks. Those of an occupation or a town are scattered.
+            contested == self.rival_in.len() || (are_blocks && contested > 0)
+        };
         // Votes decide this, because a station may have a few write-ins of its own.
         let mut in_one = 0;
         let mut in_several = 0;

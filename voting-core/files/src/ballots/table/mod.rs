@@ -28,6 +28,7 @@ mod states;
 mod subtotals;
 mod sums;
 mod survey;
+mod tallies;
 mod ticks;
 mod totals;
 mod vocabulary;
@@ -41,6 +42,7 @@ pub(crate) use self::account::Account;
 use self::plan::{Layout, Plan, plan};
 use self::sheet::{Row, Sheet};
 use self::survey::{Survey, voter};
+use self::tallies::Tallies;
 use self::totals::names_votes;
 use self::vocabulary::names_a_weight;
 pub(crate) use self::workbook::check_formatting;
@@ -150,9 +152,7 @@ impl Rows<'_, '_, '_> {
         }
         let may_weigh_voters = doubtful_weights;
         let mut weightless = 0_u64;
-        // The column of ids, until one is a word. Below numbered ballots, such a row may be the teller's own tally.
-        let mut ids = plan.voters.first().copied().filter(|_| plan.weight.is_none());
-        let mut has_numbered = false;
+        let mut tallies = Tallies::new(plan, survey);
         sheet.rows(&mut |row| {
             if row.line <= plan.head_line || account.is_skipped(row.line) {
                 return Ok(true);
@@ -171,21 +171,7 @@ impl Rows<'_, '_, '_> {
                     duplicates.entry(voter.into_owned()).or_default().push(row.line);
                 }
             }
-            if let Some(column) = ids {
-                let id = row.cell(column);
-                if id.contains(char::is_alphabetic) && !id.contains(char::is_numeric) {
-                    ids = None;
-                    if has_numbered {
-                        account.remark(format!(
-                            "line {}: the row is counted as a ballot, although `{}` is no number like those above it; delete any \
-                             titles and tallies",
-                            row.line,
-                            crate::blt::clip(id)
-                        ));
-                    }
-                }
-                has_numbered = has_numbered || cells::whole(id).is_some();
-            }
+            tallies.check(row, account)?;
             let count = plan.weight.map_or(Ok(1), |column| weight(row, column, &plan.headings))?;
             if let Some(cell) = doubtful_weights.map(|column| row.cell(column))
                 && has_decimals(cell)
@@ -198,7 +184,9 @@ impl Rows<'_, '_, '_> {
             visit(row, count)?;
             Ok(true)
         })?;
-        if let Some(column) = may_weigh_voters.filter(|_| weightless > 0) {
+        if weightless > 0
+            && let Some(column) = may_weigh_voters
+        {
             account.remark(format!("rows that count for nothing, because `{}` is 0: {weightless}", plan.headings[column]));
         }
         Ok(())

@@ -107,7 +107,7 @@ pub(super) fn is_fence(cell: &str) -> bool {
 }
 
 /// Splits a line such as `Ada Lark: 12`.
-fn name_and_number(line: &str) -> Option<(&str, &str)> {
+pub(super) fn name_and_number(line: &str) -> Option<(&str, &str)> {
     let at = line.rfind(|c: char| !c.is_ascii_digit())?;
     let (name, number) = (line.get(..=at)?, line.get(at..)?.trim_start_matches(|c: char| !c.is_ascii_digit()));
     let name = name.trim_end_matches([' ', '\t', ':', '=']);

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, HashMap};
 
 use indexmap::IndexSet;
-use voting_count::MAX_OPTIONS;
+use voting_count::{MAX_OPTIONS, Role};
 
 use super::account::Account;
 use super::states::OBJECTIONS;
@@ -65,8 +65,9 @@ const STATISTICS: [&str; 40] = [
     "geldige",
 ];
 /// Words that are more likely in the label of a figure than in a name.
-const FIGURE_WORDS: &str =
-    "members membership attending attendance entitled eligible roll cast seats vacancies needed required unmarked mitglieder";
+const FIGURE_WORDS: &str = "members membership attending attendance entitled eligible roll cast seats vacancies needed required unmarked official unsigned uncertainty mitglieder";
+/// The longer words that a person's name has in lower case.
+const PARTICLES: &str = "della delle degli dalla bint binti";
 /// Labels for the number of people who have cast a ballot.
 const TURNOUT: [&str; 6] = ["turnout", "ballots cast", "ballots returned", "votants", "votantes", "votanti"];
 /// What stands in place of a list beside somebody who has none.
@@ -118,6 +119,12 @@ fn subject(label: &str) -> Option<String> {
 /// Whether a label is one such as `Others` or `Other votes`.
 fn stands_for_others(label: &str) -> bool {
     is_remainder(label) || is_remainder(&without_ballots(label))
+}
+
+/// Whether a label has words in lower case, as `Want of a stamp` has and `Ada van der Berg` has not.
+fn is_a_phrase(label: &str) -> bool {
+    let is_common = |word: &str| word.chars().count() > 3 && word.chars().all(char::is_lowercase) && !has_word(word, PARTICLES);
+    label.split(' ').skip(1).any(is_common)
 }
 
 fn name_or_figure(label: &str) -> String {
@@ -191,6 +198,9 @@ pub(super) struct Subtotals {
     left_out: Vec<String>,
     /// The last line of the names that follow each other from the top, without an empty line, a total or blank ballots between them.
     end_of_names: u64,
+    /// Whether a candidate so far has what looks like a person's name, and whether one has a phrase, as the options of a poll do.
+    has_names: bool,
+    has_phrases: bool,
     /// The line and label of the first rows that may be figures, by their words or because they stand below those names.
     odd_names: Vec<(u64, String)>,
 }
@@ -399,8 +409,12 @@ impl Subtotals {
             return;
         }
         let text = folded(name);
+        let is_phrase = is_a_phrase(name) && Role::of_names([name]) == [Role::Person];
+        self.has_phrases |= is_phrase && !self.has_names;
+        self.has_names |= !is_phrase;
+        let has_odd_words = (is_phrase && !self.has_phrases) || has_word(&text, FIGURE_WORDS) || has_word(&text, OBJECTIONS);
         // Where the first cell has a party or a place, an empty line may only separate those.
-        let is_odd = (is_apart && entry.other.is_empty()) || has_word(&text, FIGURE_WORDS) || has_word(&text, OBJECTIONS);
+        let is_odd = (is_apart && entry.other.is_empty()) || has_odd_words;
         if is_odd && entry.list.is_empty() && self.odd_names.len() <= MAX_NOTES && !self.by_label.contains_key(&text) {
             self.odd_names.push((entry.line, clip(name)));
         }
@@ -454,7 +468,9 @@ impl Subtotals {
         self.settle_unnamed(account)?;
         let mut doubts = self.left_out.clone();
         // Left out, its votes would be blank, and would no longer count towards a majority or a threshold.
-        if let Some((line, label)) = self.remainder.as_ref().filter(|_| !self.has_listed) {
+        if !self.has_listed
+            && let Some((line, label)) = &self.remainder
+        {
             doubts.push(format!(
                 "line {line}: `{label}` is counted as one name, and can win; if it stands for several, and wins, give each a row"
             ));

@@ -10,6 +10,7 @@ use std::io::Cursor;
 use voting_api::codes::Code;
 use voting_api::{BallotFileFigures, MAX_BALLOT_FILE_BYTES, ParseVotesError, Scale};
 use voting_ballot_files::ballots::{self, Advice, Ballots, Finding, Note, ReadError, ReadOptions, listed};
+use voting_ballot_files::internal::is_same_name;
 use voting_core::ballot::Selection;
 use voting_core::count::BallotForm;
 use voting_core::election::Contest;
@@ -88,12 +89,6 @@ fn spellings<'a>(contest: &'a Contest, option: u16, corrected: &'a [(u16, String
         names.truncate(1);
     }
     names
-}
-
-/// The reader tells no names apart by their capitals, dots or spaces.
-fn is_same_name(one: &str, other: &str) -> bool {
-    let plain = |name: &str| name.to_lowercase().replace(['.', ' '], "");
-    plain(one) == plain(other)
 }
 
 /// Returns the name that the reader has dropped. A count of a file goes on without it, but a teller must not.

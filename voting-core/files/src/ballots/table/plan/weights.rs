@@ -34,7 +34,9 @@ impl Table<'_> {
             Some(column) => self.may_number_ballots(column, layout).then_some(column),
             None => self.serial_or_votes(layout),
         };
-        if let Some(column) = numbers.filter(|_| one_each.is_some()) {
+        if one_each.is_some()
+            && let Some(column) = numbers
+        {
             doubt = Some((column, "could number the ballots, or say how often each counts"));
             weight = None;
         }
