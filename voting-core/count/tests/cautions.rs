@@ -50,9 +50,26 @@ fn values_that_look_alike_get_a_caution_but_no_refusal() {
     for pair in ["woman/women", "Zürich/Zurich", "Acme/Amce", "city/cities", "coach/coaches", "Bolt/Bolts", "Big Co/BigCo."] {
         assert_eq!(cautions(pair.split_once('/').unwrap().into()).len(), 1, "{pair}");
     }
-    for pair in ["F/M", "man/woman", "East/West", "Ward A/Ward B", "1960/1970", "Ward1/Ward2", "+/-"] {
+    for pair in ["F/Female", "St Mary's/Saint Mary’s", "01/1", "x/yes"] {
+        assert_eq!(cautions(pair.split_once('/').unwrap().into()).len(), 1, "{pair}");
+    }
+    for pair in ["1/11", "N/NE", "x/no", "F/M", "man/woman", "East/West", "Ward A/Ward B", "1960/1970", "Ward1/Ward2", "+/-"] {
         assert!(cautions(pair.split_once('/').unwrap().into()).is_empty(), "{pair}");
     }
+}
+
+#[test]
+fn a_motion_that_a_tie_would_carry_gets_a_caution() {
+    let cautions = |majority: &str| {
+        let mut motion = Contest::new("Dues", CountMethodId::Plurality, ["For", "Against"]);
+        motion.thresholds = motion.thresholds.with_required(majority.parse().unwrap()).as_motion();
+        english(&Bylaws::none().cautions(&motion))
+    };
+    assert_eq!(
+        cautions("50%"),
+        ["The motion passes even if as many vote against it as for it. To prevent that, require a simple majority."]
+    );
+    assert!(cautions("more-than-1/2").is_empty() && cautions("2/3").is_empty());
 }
 
 #[test]

@@ -1,11 +1,13 @@
 //! Tables of single ballots and of labels: what the reader has to guess is refused or named.
 
+use std::io::Cursor;
+
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 use proptest::test_runner::RngSeed;
-use voting_ballot_files::ballots::{Advice, Meanings};
+use voting_ballot_files::ballots::{self, Advice, Ballots, Meanings};
 use voting_ballot_files::rules::{read_labels, read_labels_with_notes};
-use voting_ballot_files::{FileCounter, ReadOptions};
+use voting_ballot_files::{FileCounter, ReadOptions, Source};
 use voting_count::CountMethodId::{Approval, Plurality, Score};
 use voting_count::Rules;
 
@@ -386,4 +388,81 @@ fn the_votes_for_a_list_alone_are_no_person() {
     assert_has(&notes, "`List votes` would be counted as a person");
     let refusal = plain(&format!("{rules}\n[lists]\norder = 'votes'"), text).unwrap_err();
     assert_has(&refusal, "`List votes` would be counted as a person");
+}
+
+#[test]
+fn the_row_of_a_list_is_no_person_whatever_it_is_called() {
+    let rules = "method = 'dhondt'\nseats = 2\n[lists]\norder = 'votes'";
+    let table = |red: &str, blue: &str| format!("List,Candidate,Votes|Red,{red},350|Red,Ada,300|Blue,{blue},90|Blue,Dan,280");
+    for (red, blue) in [("Red", "Blue"), ("Above the line", "Above the line"), ("Zusatzstimmen", "Zusatzstimmen")] {
+        assert_has(&plain(rules, &table(red, blue)).unwrap_err(), "would be counted as a person");
+    }
+    assert_has(&plain(rules, &table("Ticket", "Ticket")).unwrap().1, "`Ticket` is on every list");
+    assert_eq!(plain(rules, "List,Candidate,Votes|Ada,Ada,300|Blue,Eve,90|Blue,Dan,280").unwrap().0, "Ada; Dan");
+}
+
+#[test]
+fn the_votes_of_a_list_are_not_multiplied_by_its_people() {
+    let rules = "method = 'dhondt'\nseats = 3";
+    let text = "List,Candidate,Votes|Red,Ada,500|Red,Bob,500|Blue,Dan,300|Blue,Eve,300";
+    assert_has(&plain(rules, text).unwrap().1, "everybody on a list has the same number of votes");
+    let longer = format!("{text}|Blue,Fay,300|Blue,Gus,300");
+    assert_has(&plain(rules, &longer).unwrap_err(), "everybody on a list has the same number of votes");
+    assert_has(&outcome(counter(rules), &longer, &in_columns(&["List"])).unwrap_err(), "everybody on a list has the same");
+    let listed = ReadOptions { candidates: names(&["Ada", "Bob", "Dan", "Eve", "Fay", "Gus"]), ..ReadOptions::default() };
+    assert!(outcome(counter(rules), &longer, &listed).is_ok());
+}
+
+#[test]
+fn a_row_that_repeats_other_votes_is_refused_or_named() {
+    for (rows, name) in [
+        ("Ada,50|Bob,45|Übertrag,95|Cyd,20|Dan,9", "Übertrag"),
+        ("Red,300|Pink,200|Blue,280|Navy,100|Alliance,380|Green,90", "Alliance"),
+    ] {
+        let note = format!("`{name}` is counted as a name, but has as many votes as several rows directly above it");
+        assert_has(&plain("", &format!("Candidate,Votes|{rows}")).unwrap().1, &note);
+    }
+    for part in ["of which postal", "davon CDU"] {
+        assert_has(
+            &plain("", &format!("Party,Votes|Red,500|{part},320|Blue,300")).unwrap_err(),
+            "seems to repeat some of the votes",
+        );
+    }
+    assert_eq!(plain("", "Candidate,Votes|Davon Lee,50|Bob,45").unwrap().0, "Davon Lee");
+}
+
+#[test]
+fn offices_in_brackets_and_other_spellings_get_a_note() {
+    let offices = "Candidate,Votes|Ada (Chair),50|Bob (Chair),45|Cyd (Treasurer),60|Dan (Treasurer),30";
+    assert_has(&plain("", offices).unwrap().1, "if the words in brackets are offices");
+    let ballots = |other: &str| plain("", &format!("Voter,Vote|1,Ada|2,Ada|3,Jörg Müller|4,{other}")).unwrap().1;
+    assert_has(&ballots("Joerg Mueller"), "are counted as different candidates");
+    assert_has(&ballots("JÃ¶rg MÃ¼ller"), "looks garbled");
+}
+
+#[test]
+fn a_mark_below_absent_is_no_ballot() {
+    let listed = ReadOptions { candidates: names(&["For", "Against"]), ..by(Plurality) };
+    for last in ["", ",1,2,1,1\n"] {
+        let text = format!("Councillor,For,Against,Abstain,Absent\nKim,1,,,\nLee,,1,,\nMax,,1,,\nNed,,,1,\nOli,,,,1\n{last}");
+        let source = Source::from_reader("ballots", text.as_bytes(), &listed).unwrap();
+        let Ballots::Rankings(ballots) = source.file.ballots else { panic!("{text}") };
+        assert_eq!(ballots.iter().map(|ballot| ballot.count).sum::<u64>(), 4, "{text}");
+    }
+}
+
+#[test]
+fn advice_on_a_lone_column_of_numbers_names_the_right_column() {
+    assert_has(&plain("", "Kandidát;Hlasy|Ada;40|Bob;50").unwrap_err(), "the totals of one `Kandidát`");
+    assert_eq!(outcome(counter(""), "Kandidát;Hlasy|Ada;40|Bob;50", &weighed_by("Hlasy")).unwrap().0, "Bob");
+    let text = "Paper,Vote\n1,Ada\n2,Ada\n3,Bob\n4,Bob\n5,Bob\n";
+    let refusal = ballots::read(&mut Cursor::new(text), &by(Plurality)).unwrap_err();
+    let Advice::WeighByOr(_, advice) = refusal.advice else { panic!("{text}") };
+    assert_eq!(*advice, Advice::OrderRankColumns(names(&["Vote"])));
+}
+
+#[test]
+fn a_suffix_tells_father_and_son_apart() {
+    let text = "Party,First name,Last name,Suffix,Votes|Red,Al,Moor,Jr.,30|Red,Al,Moor,Sr.,28|Red,Bob,Lark,,50|Blue,Dan,Fox,,70";
+    assert_eq!(plain("method = 'dhondt'\nseats = 2\n[lists]\norder = 'votes'", text).unwrap().0, "Bob Lark; Dan Fox");
 }

@@ -289,4 +289,5 @@ sentence-caution-none-of-these = Nach den heutigen Zählregeln kann „{ $name }
 sentence-caution-abstention = „{ $name }“ zählt wie jede andere Option: Sie kann gewinnen, und ihre Stimmen erhöhen die für eine Mehrheit nötige Zahl. Wenn Enthaltungen möglich sein sollen, entfernen Sie sie und lassen Sie leere Stimmzettel zu.
 sentence-caution-counts-as-list = „{ $name }“ zählt als Liste wie jede andere und kann Sitze gewinnen.
 sentence-caution-no-tie = Die Hälfte der Stimmen ist keine Mehrheit. Deshalb wird bei Stimmengleichheit niemand um eine Entscheidung gebeten. Soll eine Person entscheiden, entfernen Sie die Mehrheit.
+sentence-caution-tie-carries = Der Antrag ist auch bei Stimmengleichheit angenommen. Um das zu verhindern, verlangen Sie eine einfache Mehrheit.
 sentence-caution-more-no = Auch wer mehr Nein- als Ja-Stimmen hat, kann gewinnen. Das verhindert die Bedingung, dass mehr Ja- als Nein-Stimmen nötig sind (in einer Regeldatei: { $condition }).

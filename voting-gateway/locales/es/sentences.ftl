@@ -289,4 +289,5 @@ sentence-caution-none-of-these = Con las reglas de recuento actuales, «{ $name 
 sentence-caution-abstention = «{ $name }» cuenta como cualquier otra opción: puede ganar, y sus votos elevan el número necesario para la mayoría. Para que los votantes puedan abstenerse, quítela y permita el voto en blanco.
 sentence-caution-counts-as-list = «{ $name }» cuenta como una lista más y puede obtener puestos.
 sentence-caution-no-tie = La mitad de los votos no es mayoría, así que no se pedirá a nadie que resuelva un empate. Para que lo resuelva una persona, quite la mayoría.
+sentence-caution-tie-carries = La moción se aprueba incluso con tantos votos en contra como a favor. Para evitarlo, exija mayoría simple.
 sentence-caution-more-no = Puede ganar una candidatura con más noes que síes. Para evitarlo, añada la condición de que hacen falta más síes que noes (en un archivo de reglas: { $condition }).

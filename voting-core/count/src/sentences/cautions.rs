@@ -7,7 +7,7 @@ use super::phrases::{Context, grouped, some_of, tag};
 use super::{Argument, Sentence};
 use crate::bylaws::{Base, Condition, IfExhausted, Measure, TieStep};
 use crate::question::{Meaning, meaning};
-use crate::{CountMethodId, Role};
+use crate::{Comparison, CountMethodId, MajorityBase, Role};
 
 /// The most cautions of one kind about one label. With more, the whole table needs another look anyway.
 const MAX_CAUTIONS: usize = 10;
@@ -52,6 +52,7 @@ impl Context<'_> {
         cautions.extend(self.lists_without_people());
         cautions.extend(self.lets_the_rejected_win().then(|| Sentence::new("caution-more-no").with("condition", MORE_YES_THAN_NO)));
         cautions.extend(self.keeps_ties_from_a_person().then(|| Sentence::new("caution-no-tie")));
+        cautions.extend(self.lets_a_tie_carry().then(|| Sentence::new("caution-tie-carries")));
         cautions.extend(self.rejections());
         cautions
     }
@@ -168,6 +169,14 @@ impl Context<'_> {
         has_one_vote && self.bylaws.ties.contains(&TieStep::Person) && self.question().conditions().iter().any(drops_a_half)
     }
 
+    /// Whoever writes "50%" usually means a simple majority.
+    fn lets_a_tie_carry(self) -> bool {
+        let Some(required) = self.contest.thresholds.required() else { return false };
+        let is_half = 2 * u32::from(required.numerator()) == u32::from(required.denominator());
+        let is_reached_by_a_tie = required.comparison() == Comparison::AtLeast && required.base() == MajorityBase::Cast;
+        self.contest.thresholds.is_motion() && is_half && is_reached_by_a_tie
+    }
+
     fn lets_the_rejected_win(self) -> bool {
         let asks_for_half = |condition: &Condition| {
             let is_for_all = condition.among.is_none() && condition.only.is_empty() && condition.except.is_empty();
@@ -187,10 +196,31 @@ fn words(value: &str) -> Vec<Vec<char>> {
 
 fn look_alike(one: &[Vec<char>], other: &[Vec<char>]) -> bool {
     let mut different = one.iter().zip(other).filter(|(one, other)| one != other);
-    let has_one_slip = different.next().is_some_and(|(one, other)| is_slip(one, other)) && different.next().is_none();
+    let is_near =
+        |(one, other): (&Vec<char>, &Vec<char>)| is_slip(one, other) || is_short_for(one, other) || is_short_for(other, one);
+    let has_one_slip = different.next().is_some_and(is_near) && different.next().is_none();
     (has_one_slip && one.len() == other.len())
         || (!one.is_empty() && one.iter().flatten().eq(other.iter().flatten()))
         || is_longer_form(one, other)
+        || (says_yes(one) && says_yes(other))
+}
+
+fn says_yes(value: &[Vec<char>]) -> bool {
+    let text: String = value.iter().flatten().collect();
+    text == "x" || meaning(&text) == Some(Meaning::Yes)
+}
+
+/// Whether a word is an initial or a contraction of another, as "F" and "St" are, or only lacks its leading zeros.
+fn is_short_for(short: &[char], long: &[char]) -> bool {
+    if short.iter().all(char::is_ascii_digit) {
+        return long.strip_suffix(short).is_some_and(|zeros| zeros.iter().all(|digit| *digit == '0'));
+    }
+    let is_a_word = long.len() >= MIN_LETTERS && long.iter().all(|letter| letter.is_alphabetic());
+    match short {
+        [initial] => is_a_word && long.first() == Some(initial),
+        [first, last] => is_a_word && long.first() == Some(first) && long.last() == Some(last),
+        _ => false,
+    }
 }
 
 /// Whether one value only adds words to the other, as "Red Hat, Inc." does. Those in "Ward 2" and "North East" are meant.

@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 use std::collections::HashMap;
 
 use unicode_normalization::UnicodeNormalization as _;
+use unicode_normalization::char::is_combining_mark;
 use voting_count::internal::SharedSort as _;
 use voting_count::text::{distinct_part, text_of_cell, tidied};
 use voting_count::{MAX_OPTIONS, MAX_TITLE_BYTES};
@@ -210,12 +211,19 @@ impl Names {
             })
         });
         let mut notes: Vec<Note> = alike.take(MAX_NOTES).collect();
+        for DisplayName { name, .. } in display_names.iter().filter(|display| is_garbled(&display.name)).take(MAX_NOTES) {
+            notes.push(Note(format!("`{name}` looks garbled, and is counted as a name of its own; write it like the others")));
+        }
+        let plain: Vec<String> = keys.iter().map(|((key, _), _)| without_accents(key)).collect();
         for (at, ((one, says), first)) in keys.iter().enumerate() {
-            for ((other, also), second) in keys.iter().skip(at + 1) {
+            for (((other, also), second), other_plain) in keys.iter().zip(&plain).skip(at + 1) {
+                let is_respelt = plain[at] == *other_plain && one != other && !differ_by_one_letter(one, other);
                 if notes.len() < MAX_NOTES
                     && says.is_none()
                     && also.is_none()
-                    && (differ_by_remark(one, other) || (self.are_from_voters && (extends(one, other) || extends(other, one))))
+                    && (is_respelt
+                        || differ_by_remark(one, other)
+                        || (self.are_from_voters && (extends(one, other) || extends(other, one))))
                     && let Some(one) = display_names.get(usize::from(*first))
                     && let Some(other) = display_names.get(usize::from(*second))
                     && one.line + other.line > 0
@@ -255,6 +263,17 @@ fn without_markup(key: &str) -> String {
     parts.for_each(|part| bare.push_str(part.split_once('>').map_or(part, |(_, text)| text)));
     let bare = bare.replace("&nbsp;", " ").replace("&nbsp", " ").replace("&amp;", "&").replace(['*', '_', '`', '~'], "");
     if bare.trim().is_empty() { key.to_owned() } else { tidied(&bare).into_owned() }
+}
+
+/// Gives `jörg`, `joerg` and `jorg` one spelling.
+fn without_accents(key: &str) -> String {
+    let bare: String = key.nfd().filter(|letter| !is_combining_mark(*letter)).collect();
+    bare.replace("ae", "a").replace("oe", "o").replace("ue", "u").replace('ß', "ss")
+}
+
+/// Whether a name has what UTF-8 becomes when it is read as Windows-1252: `JÃ¶rg`.
+fn is_garbled(name: &str) -> bool {
+    name.chars().zip(name.chars().skip(1)).any(|(one, next)| matches!(one, 'Ã' | 'Å' | 'Ä') && matches!(next, '\u{a1}'..='\u{bf}'))
 }
 
 /// Whether a key has words before or after another: `bob moor` and `moor`.

@@ -21,7 +21,7 @@ pub const MAX_LABELS_BYTES: usize = 4 * 1024 * 1024;
 /// What people write where a label has no value.
 const NO_VALUE: [&str; 6] = ["", "-", "–", "—", "?", "n/a"];
 /// Words in the heading of a column that may number the people of a list.
-const ORDERS: [&str; 9] = ["no", "nr", "n°", "number", "nummer", "rank", "rang", "order", "reihenfolge"];
+const ORDERS: [&str; 11] = ["ordre", "orden", "no", "nr", "n°", "number", "nummer", "rank", "rang", "order", "reihenfolge"];
 /// What people write for "the same as above".
 const DITTO: [&str; 7] = ["\"", "''", "”", "〃", "ditto", "dito", "idem"];
 

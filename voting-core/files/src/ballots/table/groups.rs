@@ -20,7 +20,8 @@ use crate::ballots::{Advice, ReadError, Reason, Setting};
 /// Most characters by which groups and places are told apart.
 const MAX_CHARACTERS: usize = 200;
 /// Words in the heading of a column that sorts the candidates of one contest.
-const TRAITS: &str = "gender sex geschlecht sexe sexo affiliation incumbent result outcome winner gewählt ergebnis élu résultat";
+const TRAITS: &str =
+    "suffix gender sex geschlecht sexe sexo affiliation incumbent result outcome winner gewählt ergebnis élu résultat";
 
 /// Words in the heading of a column whose numbers say how well somebody did.
 const GAINS: &str = "seats sitze mandate sièges escaños place rank";

@@ -91,8 +91,15 @@ fn read_by(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions, meanin
     account.use_columns(|column, _| plan.layout.uses(column) || plan.weight == Some(column));
     contests::check(sheet, plan)?;
     results::check(sheet, plan, options, &mut account)?;
-    results::skip_absent_voters(sheet, plan, options, &mut account)?;
+    // The survey counts the names in one column, but needs every row to recognise a last one with the sums of several.
+    let has_one_column = plan.layout.only_column().is_some();
+    if has_one_column {
+        results::skip_absent_voters(sheet, plan, options, &mut account)?;
+    }
     let survey = Survey::of(sheet, plan, options, &mut account)?;
+    if !has_one_column {
+        results::skip_absent_voters(sheet, plan, options, &mut account)?;
+    }
     states::note(sheet, plan, &mut account)?;
     states::note_remarks(sheet, plan, &mut account)?;
     let duplicates = vec![HashMap::new(); plan.voters.len()];

@@ -340,7 +340,7 @@ fn finish(format: Format, index: CellIndex<'_>, ballots: RankingCollector, optio
         return Err(ReadError::wrong(1, "the ballots name nobody"));
     }
     if options.expects_scores() {
-        let what = "the cells name candidates, and give no scores";
+        let what = "the cells that are read name candidates, and give no scores; if others have scores, use `--candidate-columns`";
         return Err(ReadError::ambiguous(Setting::Method, what, Advice::ChangeMethodOrFile));
     }
     let candidates = names.finish();

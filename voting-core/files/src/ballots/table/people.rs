@@ -38,6 +38,9 @@ use crate::table::{Row, Table};
 
 /// Most words for blank and spoilt ballots that get a note each.
 const MAX_NOTES: usize = 20;
+/// What offices write in place of a person, above the votes for a list alone.
+const LIST_ALONE: [&str; 7] =
+    ["above the line", "list only", "party only", "listenstimmen", "zusatzstimmen", "parteistimmen", "lijststemmen"];
 
 /// The headings of such a table, and the columns that say whom a row is about.
 pub(crate) struct Columns<'a> {
@@ -282,15 +285,26 @@ impl<'a> Columns<'a> {
         let mut names = Names::new(&[])?;
         let mut lists = Names::new(&[])?;
         let mut places = Vec::new();
+        let mut with_others = HashSet::new();
+        for (row, _) in rows {
+            let list = folded(row.cell(self.list));
+            if folded(&self.name(*row)) != list {
+                with_others.insert(list);
+            }
+        }
         for (row, count) in rows {
             let name = self.name(*row);
-            if speaks_of_ballots(&name) && !is_pool(&name) && !account.is_listed(&name) {
+            let list = row.cell(self.list);
+            // Somebody who stands alone may have a list of their own name.
+            let text = folded(&name);
+            let is_the_list = LIST_ALONE.contains(&text.as_str()) || (text == folded(list) && with_others.contains(&text));
+            if (is_the_list || speaks_of_ballots(&name)) && !is_pool(&name) && !account.is_listed(&name) {
                 let what = format!("`{}` would be counted as a person", clip(&name));
                 let advice = "give one total for each list, or rename it if it is a person";
                 return Err(ReadError::new(Reason::Wrong, what, advice).at(row.line()));
             }
             let name = names.place(&name, row.line(), *count)?.unwrap_or(0);
-            let list = lists.place(row.cell(self.list), row.line(), *count)?.unwrap_or(0);
+            let list = lists.place(list, row.line(), *count)?.unwrap_or(0);
             places.push((usize::from(name), usize::from(list)));
         }
         let names = names.finish();

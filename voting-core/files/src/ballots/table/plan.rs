@@ -16,12 +16,15 @@ use super::people::names_a_list;
 use super::sheet::Row;
 use super::signs::is_sign;
 use super::totals::VoteColumns;
+use super::totals::no_votes_column;
 use super::vocabulary::{Heading, answer, folded, in_brackets, is_neutral, is_summary_label};
 use crate::ballots::{Advice, Best, Meanings, Note, ReadError, ReadOptions, Reason, Setting, listed};
 use crate::blt::clip;
 
 /// Most columns: enough for a grid of every candidate with several ranks, and metadata.
 const MAX_COLUMNS: usize = 16 * MAX_OPTIONS;
+/// The highest number that may stand for an answer, as 3 does for an abstention.
+const MAX_CODE: u64 = 3;
 /// Words for a voter, in headings such as `Judge 1`.
 const JUDGES: [&str; 7] = ["judge", "juror", "jury", "juré", "juez", "reviewer", "voter"];
 /// Headings above what such voters judge.
@@ -524,9 +527,21 @@ impl Table<'_> {
         {
             return Ok(());
         }
-        let what = format!("`{name}` could be the only candidate, or a question whose answers are in the cells below");
+        let texts: Vec<usize> = self.open_columns().filter(|column| self.stats(*column).has_texts()).collect();
+        let mut what = format!("`{name}` could be the only candidate, or a question whose answers are in the cells below");
         let mut advice = Advice::CandidatesOrRanks(self.labels(&[only]));
-        if self.open_columns().any(|column| self.stats(column).has_texts()) {
+        if let [names] = texts[..] {
+            let repeats = distinct(self.rows.iter().map(|row| row.cell(names))).len() < self.rows.len();
+            if !repeats && stats.most > MAX_CODE && !self.is_weighted {
+                let headings: Vec<&str> = self.head.names.iter().map(String::as_str).collect();
+                return Err(no_votes_column(self.name(names), &headings).at(self.head.line));
+            }
+            if self.kinds[names] == Heading::CandidateOfLine {
+                what = format!("`{name}` could be the only candidate, or say something about each `{}`", self.name(names));
+                advice = Advice::OrderRankColumns(self.labels(&[names]));
+            }
+        }
+        if !texts.is_empty() {
             advice = self.offer_weights(advice);
         }
         Err(ReadError::ambiguous(Setting::RankColumns, what, advice))

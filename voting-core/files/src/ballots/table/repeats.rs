@@ -365,6 +365,8 @@ pub(super) fn check(
     let mut groups = if may_have_offices { Groups::of(&headings, &[column, weight]) } else { Vec::new() };
     // So may those of several offices, which have different candidates.
     let mut by_table = Groups::default();
+    // An office may also follow each name in brackets.
+    let mut by_remark = Groups::default();
     let mut are_apart = false;
     let mut line_above = 0;
     sheet.rows(&mut |row| {
@@ -393,6 +395,9 @@ pub(super) fn check(
         }
         if may_have_offices {
             by_table.add(&repeats.columns[0].latest, row.line, name, name, votes);
+            if let Some((person, remark)) = name.strip_suffix(')').and_then(|name| name.rsplit_once('(')) {
+                by_remark.add(remark, row.line, person, person, votes);
+            }
         }
         repeats.add(row.line, name, votes, &cells);
         Ok(true)
@@ -410,6 +415,9 @@ pub(super) fn check(
             return Err(ReadError::ambiguous(Setting::Candidates, what, Advice::NameCandidates));
         }
         account.remark(what.to_owned());
+    }
+    if by_remark.are_contests() {
+        account.remark("all names stand against each other; if the words in brackets are offices, give each a file".to_owned());
     }
     repeats.settle(account)
 }

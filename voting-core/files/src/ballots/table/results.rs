@@ -3,9 +3,10 @@
 use std::collections::HashMap;
 
 use super::account::Account;
+use super::cells::{Mark, mark};
 use super::people::{are_parts_of_a_name, check_has_list, names_a_family, names_a_list, names_a_person};
-use super::plan::Plan;
-use super::sheet::Sheet;
+use super::plan::{Layout, Plan};
+use super::sheet::{Row, Sheet};
 use super::subtotals::{Entry, MAX_LABELS, Subtotals};
 use super::vocabulary::{Heading, folded, is_figure, names_a_weight, says_absent};
 use super::{repeats, totals};
@@ -106,13 +107,16 @@ pub(super) fn skip_absent_voters(
     if options.candidates.is_empty() {
         return Ok(());
     }
-    let Some(column) = plan.layout.only_column() else { return Ok(()) };
+    let has_column = matches!(&plan.layout, Layout::Candidates(columns) if columns.iter().any(|column| says_absent(&column.name)));
+    if !has_column && plan.layout.only_column().is_none() {
+        return Ok(());
+    }
     let mut first = None;
     sheet.rows(&mut |row| {
-        let cell = row.cell(column);
-        if row.line > plan.head_line && says_absent(cell) && !account.is_listed(cell) {
+        let choice = only_choice(row, &plan.layout);
+        if row.line > plan.head_line && says_absent(choice) && !account.is_listed(choice) {
             account.skip_row(row.line);
-            first.get_or_insert_with(|| clip(cell));
+            first.get_or_insert_with(|| clip(choice));
         }
         Ok(true)
     })?;
@@ -120,4 +124,14 @@ pub(super) fn skip_absent_voters(
         account.remark(format!("a row that says `{word}` is no ballot, and does not count towards the turnout"));
     }
     Ok(())
+}
+
+/// Returns the one name that a row has or marks. It is empty if there is none.
+fn only_choice<'a>(row: &'a Row, layout: &'a Layout) -> &'a str {
+    let Layout::Candidates(columns) = layout else { return layout.only_column().map_or("", |column| row.cell(column)) };
+    let mut marked = columns.iter().filter(|column| !matches!(mark(row.cell(column.at)), Mark::Nothing | Mark::Number(0)));
+    match (marked.next(), marked.next()) {
+        (Some(column), None) => &column.name,
+        _ => "",
+    }
 }

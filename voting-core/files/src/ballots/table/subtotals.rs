@@ -3,7 +3,7 @@
 //! Counting one elects "Total Red", and skipping a person called Wähler loses their seat. So a row is decided only where its label and
 //! its number agree. Otherwise the table is refused until the user lists the candidates.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 
 use indexmap::IndexSet;
 use voting_count::{MAX_OPTIONS, Role};
@@ -68,6 +68,8 @@ const STATISTICS: [&str; 40] = [
 const FIGURE_WORDS: &str = "members membership attending attendance entitled eligible roll cast seats vacancies needed required unmarked official unsigned uncertainty mitglieder";
 /// The longer words that a person's name has in lower case.
 const PARTICLES: &str = "della delle degli dalla bint binti";
+/// How the label of a part of another row begins.
+const PARTS: [&str; 8] = ["of which ", "thereof ", "davon ", "darunter ", "dont ", "de los cuales ", "di cui ", "waarvan "];
 /// Labels for the number of people who have cast a ballot.
 const TURNOUT: [&str; 6] = ["turnout", "ballots cast", "ballots returned", "votants", "votantes", "votanti"];
 /// What stands in place of a list beside somebody who has none.
@@ -95,6 +97,8 @@ const MAX_NOTES: usize = 5;
 /// Fewest other names, and fewest votes, for which a name is unlikely to equal all the others by chance.
 const MIN_UNLIKELY_NAMES: usize = 3;
 const MIN_UNLIKELY_VOTES: u64 = 100;
+/// With fewer votes, a row too often equals some of those above it by chance.
+const MIN_NOTED_VOTES: u64 = 10;
 /// What settles a person's row where the candidates are the lists.
 const ONE_TOTAL_EACH: &str = "delete the row if it is a total, or else give one total for each list";
 
@@ -119,6 +123,14 @@ fn subject(label: &str) -> Option<String> {
 /// Whether a label is one such as `Others` or `Other votes`.
 fn stands_for_others(label: &str) -> bool {
     is_remainder(label) || is_remainder(&without_ballots(label))
+}
+
+/// Whether a label says that its votes are among those of another row, as `of which postal` does.
+fn is_a_part(label: &str) -> bool {
+    let text = folded(label) + " ";
+    // `Davon` is also a given name.
+    let is_a_name = label.starts_with("Davon ");
+    !is_a_name && PARTS.iter().any(|start| text.starts_with(start))
 }
 
 /// Whether a label has words in lower case, as `Want of a stamp` has and `Ada van der Berg` has not.
@@ -172,6 +184,9 @@ pub(super) struct Subtotals {
     suspects: Vec<Suspect>,
     /// The line and label of the first row such as `Others`. It has real votes, so it is never skipped.
     remainder: Option<(u64, String)>,
+    /// Those of the first row such as `of which postal`.
+    part: Option<(u64, String)>,
+    runs: Runs,
     /// The label of the first row such as `Absent`.
     absent: Option<String>,
     /// The line and votes of the first two rows that say only `Total` or the like. If there are several, they are subtotals.
@@ -246,6 +261,32 @@ struct Suspect {
     block: u64,
     /// The number of rows in that block.
     block_rows: u64,
+}
+
+/// Finds the rows that equal the sum of those directly above them, as `Carried forward` and the total of an alliance do.
+#[derive(Default)]
+struct Runs {
+    votes: u64,
+    latest: u64,
+    /// The votes above each row.
+    starts: HashSet<u64>,
+    /// The line and name of the first such rows.
+    sums: Vec<(u64, String)>,
+}
+
+impl Runs {
+    fn add(&mut self, entry: &Entry<'_>, may_be_sum: bool) {
+        let start = self.votes.checked_sub(entry.votes);
+        let is_a_sum = entry.votes > self.latest && start.is_some_and(|start| self.starts.contains(&start));
+        if is_a_sum && may_be_sum && entry.votes >= MIN_NOTED_VOTES && self.sums.len() <= MAX_NOTES {
+            self.sums.push((entry.line, entry.name.to_owned()));
+        }
+        if self.starts.len() < MAX_LABELS {
+            self.starts.insert(self.votes);
+        }
+        self.latest = entry.votes;
+        self.votes = self.votes.saturating_add(entry.votes);
+    }
 }
 
 impl List {
@@ -360,6 +401,9 @@ impl Subtotals {
     fn add_unlike_a_sum(&mut self, entry: &Entry<'_>, labels: &[&str], account: &mut Account) {
         let label = if entry.name.is_empty() { entry.list } else { entry.name };
         let is_alone = entry.name.is_empty() || entry.list.is_empty();
+        if entry.votes > 0 && !entry.has_voter && is_a_part(label) && answer(label).is_none() && !account.is_listed(label) {
+            self.part.get_or_insert_with(|| (entry.line, clip(label)));
+        }
         if entry.votes > 0 && !entry.has_voter && answer(label) == Some(Answer::NoOpinion) && !account.is_listed(label) {
             self.abstention_lines.push(entry.line);
             self.abstentions = self.abstentions.saturating_add(entry.votes);
@@ -434,6 +478,8 @@ impl Subtotals {
             self.whole.add(entry, may_be_sum, is_new, self.all);
             if is_on_list {
                 self.by_list.entry(folded(entry.list)).or_default().add(entry, may_be_sum, is_new, self.all);
+            } else {
+                self.runs.add(entry, may_be_sum && is_new);
             }
         }
         self.all = self.all.saturating_add(entry.votes);
@@ -465,8 +511,15 @@ impl Subtotals {
                 ReadError::new(Reason::Wrong, what, "give each a list of their own, or rename it if it is one list").at(*line)
             );
         }
+        if let Some((line, label)) = &self.part {
+            let what = format!("`{label}` seems to repeat some of the votes in another row");
+            return Err(ReadError::new(Reason::Wrong, what, "delete the row, or rename it if it is a candidate").at(*line));
+        }
         self.settle_unnamed(account)?;
         let mut doubts = self.left_out.clone();
+        if !are_decided {
+            doubts.extend(self.settle_equal_people()?);
+        }
         // Left out, its votes would be blank, and would no longer count towards a majority or a threshold.
         if !self.has_listed
             && let Some((line, label)) = &self.remainder
@@ -624,6 +677,9 @@ impl Subtotals {
             return Err(self.refusal(*line, what));
         }
         let mut doubts = BTreeMap::new();
+        for (line, name) in &self.runs.sums {
+            doubts.insert(*line, (name, "several rows directly above it"));
+        }
         for (row, _) in self.by_list.values().filter_map(|list| list.half_of(&[list.votes])) {
             doubts.insert(row.line, (&row.name, "the rest of the list"));
         }
@@ -643,6 +699,30 @@ impl Subtotals {
             ));
         }
         Ok(notes)
+    }
+
+    /// Doubts a table in which everybody on a list has the same votes. Those may be the list's own, which adding up would multiply.
+    fn settle_equal_people(&self) -> Result<Option<String>, ReadError> {
+        let mut shared = Vec::new();
+        for list in self.by_list.values().filter(|list| list.by_name.len() > 1) {
+            let votes = list.votes / list.by_name.len() as u64;
+            if list.by_name.values().any(|own| *own != votes) {
+                return Ok(None);
+            }
+            shared.push(votes);
+        }
+        if shared.len() < 2 && shared.iter().all(|votes| *votes < MIN_UNLIKELY_VOTES) {
+            return Ok(None);
+        }
+        let what = "everybody on a list has the same number of votes, and these are added up for the list";
+        let advice = "if they are the list's own votes, give one row for each list, and its people in a table of labels";
+        // Multiplying all lists by the same number moves no seat.
+        let lengths = || self.by_list.values().map(|list| list.by_name.len());
+        if lengths().min() == lengths().max() {
+            return Ok(Some(format!("{what}; {advice}")));
+        }
+        let advice = format!("{advice}; otherwise list the people with `--candidates`");
+        Err(ReadError::new(Reason::Wrong, what, advice))
     }
 
     /// Skips the rows that name only a list, if those of every list equal its people's votes. If none does, they are votes for the

@@ -9,7 +9,9 @@ use std::io::Cursor;
 
 use voting_api::codes::Code;
 use voting_api::{BallotFileFigures, MAX_BALLOT_FILE_BYTES, ParseVotesError, Scale};
-use voting_ballot_files::ballots::{self, Advice, Ballots, Finding, Note, ReadError, ReadOptions, listed};
+use voting_ballot_files::ballots::{
+    self, Advice, BallotFile, Ballots, Finding, Note, ReadError, ReadOptions, Reason, Setting, listed,
+};
 use voting_ballot_files::internal::is_same_name;
 use voting_core::ballot::Selection;
 use voting_core::count::BallotForm;
@@ -37,23 +39,21 @@ pub fn read_ballot_file(
     let lines = lines_in_units(bytes, scale)?;
     let (bytes, units_each) = lines.as_ref().map_or((bytes, scale.one()), |lines| (lines.as_bytes(), 1));
     let hint = if scale == Scale::WHOLE { "" } else { "; votes with decimals need lines such as `12.5: Ada > Bob`" };
-    let mut options = ReadOptions { method: Some(contest.method), ..ReadOptions::default() };
-    let mut in_file = None;
-    if !corrected.is_empty() {
-        in_file = ballots::read(&mut Cursor::new(bytes), &options).ok().map(|file| file.candidates);
+    let mut read = read_as(contest, corrected, bytes, None);
+    // A table with a column for each candidate has only one of their names, and its refusal lists those.
+    if let Err(error) = &read
+        && error.reason == Reason::Ambiguous(Setting::Candidates)
+        && !error.choices.is_empty()
+    {
+        read = read_as(contest, corrected, bytes, Some(&error.choices));
     }
-    let mut places = Vec::new();
-    for option in (0..=u16::MAX).take(contest.options.len()).filter(|option| !contest.withdrawn.contains(option)) {
-        for name in spellings(contest, option, corrected, in_file.as_deref()) {
-            places.push(Some(option));
-            options.candidates.push(name.to_owned());
-        }
-    }
-    let file = ballots::read(&mut Cursor::new(bytes), &options).map_err(|error| unreadable(explain(&error) + hint))?;
+    let (file, places) = read.map_err(|error| unreadable(explain(&error) + hint))?;
 
     let strangers: Vec<&str> = file.notes.iter().filter_map(stranger).collect();
     if !strangers.is_empty() {
-        let (strangers, known) = (strangers.join("; "), listed(&options.candidates));
+        let strangers = strangers.join("; ");
+        let names: Vec<String> = standing(contest).map(|option| spellings(contest, option, corrected).swap_remove(0)).collect();
+        let known = listed(&names);
         return Err(unreadable(format!("the file has names that are not on the ballot ({strangers}); the ballot has {known}")));
     }
     let Ballots::Rankings(ballots) = &file.ballots else { return Err(unreadable("the file has scores, not rankings")) };
@@ -71,22 +71,43 @@ pub fn read_ballot_file(
     Ok(BallotFileFigures { figures: figures_model(&figures), notes })
 }
 
-/// Returns the names under which to look for an option. A table with a column for each candidate must have one for every such
-/// name, so those that are known not to be `in_file` are left out.
-fn spellings<'a>(contest: &'a Contest, option: u16, corrected: &'a [(u16, String)], in_file: Option<&[String]>) -> Vec<&'a str> {
-    let mut names: Vec<&str> = Vec::new();
+fn standing(contest: &Contest) -> impl Iterator<Item = u16> {
+    (0..=u16::MAX).take(contest.options.len()).filter(|option| !contest.withdrawn.contains(option))
+}
+
+/// Looks for every name of each option, or for those among the `columns`. Also returns the option of each name.
+fn read_as(
+    contest: &Contest,
+    corrected: &[(u16, String)],
+    bytes: &[u8],
+    columns: Option<&[String]>,
+) -> Result<(BallotFile, Vec<Option<u16>>), ReadError> {
+    let mut options = ReadOptions { method: Some(contest.method), ..ReadOptions::default() };
+    let mut places = Vec::new();
+    for option in standing(contest) {
+        let mut names = spellings(contest, option, corrected);
+        if let Some(columns) = columns {
+            let has_column = |name: &String| columns.iter().any(|column| is_same_name(column, name));
+            if names.iter().any(has_column) {
+                names.retain(has_column);
+            } else {
+                names.truncate(1);
+            }
+        }
+        places.extend(names.iter().map(|_| Some(option)));
+        options.candidates.extend(names);
+    }
+    Ok((ballots::read(&mut Cursor::new(bytes), &options)?, places))
+}
+
+/// Returns the names that an option has had, the present one first.
+fn spellings(contest: &Contest, option: u16, corrected: &[(u16, String)]) -> Vec<String> {
+    let mut names: Vec<String> = Vec::new();
     let later = corrected.iter().rev().filter(|(place, _)| *place == option).map(|(_, name)| name);
     for name in later.chain(contest.options.get(usize::from(option)).map(|original| &original.name)) {
         if !names.iter().any(|known| is_same_name(known, name)) {
-            names.push(name);
+            names.push(name.clone());
         }
-    }
-    let Some(in_file) = in_file else { return names };
-    let is_used = |name: &&str| in_file.iter().any(|found| is_same_name(found, name));
-    if names.iter().any(is_used) {
-        names.retain(is_used);
-    } else {
-        names.truncate(1);
     }
     names
 }
@@ -157,6 +178,9 @@ fn clear_part(contest: &Contest, marked: &Ranking) -> (Ranking, bool) {
 fn explain(error: &ReadError) -> String {
     match &error.advice {
         Advice::Text(advice) => format!("{error}; {advice}"),
+        Advice::WeighByOr(column, _) => {
+            format!("{error}; if `{column}` has each ballot's votes, rename it to `Weight`; otherwise delete it")
+        }
         _ => format!("{error}; use one sheet with a row for each ballot, under the headings `Rank 1`, `Rank 2` and so on"),
     }
 }
@@ -194,6 +218,21 @@ mod tests {
             assert_eq!(figures(&format!("{name},Daniel Roth\n1,\n1,\n,1\n")), wanted, "{name}");
         }
         assert_ne!(figures("3: Daniel Roth\n"), wanted);
+    }
+
+    #[test]
+    fn a_slip_that_is_as_near_to_a_corrected_name_as_to_a_rival_is_refused() {
+        let contest = Contest::new("Chair", CountMethodId::InstantRunoff, ["Dana Roth", "Daniel Roth"]);
+        let file = b"Rank 1,Rank 2\nDana Roth,\nDaniela Roth,\n";
+        let refusal =
+            format!("{:?}", read_ballot_file(&contest, &[(0, "Daniéla Roth".to_owned())], file, Scale::WHOLE).unwrap_err());
+        assert!(refusal.contains("`Daniela Roth`); the ballot has `Daniéla Roth`, `Daniel Roth`"), "{refusal}");
+    }
+
+    #[test]
+    fn a_teller_is_told_how_to_give_weights() {
+        assert!(refusal("Shares,Rank 1,Rank 2\n2,Cyd,\n3,Bob Moor,Cyd\n").contains("rename it to `Weight`"));
+        assert_eq!(read("Weight,Rank 1,Rank 2\n2,Cyd,\n3,Bob Moor,Cyd\n").valid, 5);
     }
 
     fn refusal(file: impl AsRef<[u8]>) -> String {

@@ -15,10 +15,26 @@ pub(crate) const MAX_COLUMNS: usize = 100;
 /// The rows among which the headings are looked for.
 pub(crate) const MAX_TITLE_ROWS: usize = 20;
 /// Headings above the names of lists, folded.
-const LISTS: [&str; 12] =
-    ["list", "lists", "party list", "party", "parties", "slate", "liste", "partei", "wahlvorschlag", "parti", "lista", "partido"];
+const LISTS: [&str; 16] = [
+    "list",
+    "lists",
+    "party list",
+    "party",
+    "parties",
+    "slate",
+    "liste",
+    "partei",
+    "wahlvorschlag",
+    "parti",
+    "lista",
+    "partido",
+    "party name",
+    "list name",
+    "lijst",
+    "partij",
+];
 /// Headings above people's names, folded, the most telling first.
-const PEOPLE: [&str; 19] = [
+const PEOPLE: [&str; 20] = [
     "candidate",
     "candidate name",
     "candidates",
@@ -31,6 +47,7 @@ const PEOPLE: [&str; 19] = [
     "candidat",
     "candidato",
     "candidata",
+    "kandidaat",
     "full name",
     "name",
     "names",
@@ -59,7 +76,7 @@ const POSITIONS: [&str; 12] = [
     "platz",
 ];
 /// What tells two people of one name apart, beside their positions.
-const IDENTITIES: [&str; 9] = [
+const IDENTITIES: [&str; 10] = [
     "candidateid",
     "candidatenumber",
     "candidateno",
@@ -69,6 +86,7 @@ const IDENTITIES: [&str; 9] = [
     "yearofbirth",
     "jahrgang",
     "geburtsjahr",
+    "suffix",
 ];
 /// Words in the heading of a column of polling stations.
 const STATIONS: [&str; 8] = ["station", "precinct", "polling", "wahllokal", "wahlbezirk", "stimmbezirk", "bureau", "mesa"];

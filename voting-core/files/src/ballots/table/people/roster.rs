@@ -70,6 +70,7 @@ impl<'a> Roster<'a> {
     pub(super) fn finish(mut self, head: Row<'_>, others: &[usize], account: &mut Account) -> Result<Vec<Person<'a>>, ReadError> {
         self.check_split(account)?;
         self.check_merged(head, others, account)?;
+        self.note_on_every_list(account);
         let mut renamed = Vec::new();
         for namesakes in self.by_name.values().filter(|namesakes| namesakes.len() > 1) {
             for at in namesakes {
@@ -86,6 +87,22 @@ impl<'a> Roster<'a> {
             account.remark(format!("people who share a name are counted separately: {}", listed(&renamed)));
         }
         Ok(self.people)
+    }
+
+    /// A name that every list has may stand for the votes for the list alone.
+    fn note_on_every_list(&self, account: &mut Account) {
+        let lists: HashSet<&str> = self.people.iter().map(|person| person.list.as_str()).collect();
+        for person in &self.people {
+            let namesakes = self.by_name.get(&person.name).map_or(&[][..], Vec::as_slice);
+            let own: HashSet<&str> = namesakes.iter().map(|at| self.people[*at].list.as_str()).collect();
+            if lists.len() > 1 && own == lists {
+                let name = clip(&person.name);
+                account.remark(format!(
+                    "`{name}` is on every list, and can be elected; if it is no person, give one total for each list"
+                ));
+                return;
+            }
+        }
     }
 
     /// Refuses a name that has more rows than polling stations explain.

@@ -71,6 +71,8 @@ kinds! {
     WeightsUnread = "weights_unread", true;
     WeightsNotVotes = "weights_not_votes", true;
     WeightsDoubtful = "weights_doubtful", true;
+    WeightsMixed = "weights_mixed", true;
+    WeightsSum = "weights_sum", true;
     NumberColumn = "number_column", true;
     AddressColumn = "address_column", true;
     EncodingAmbiguous = "encoding_ambiguous", true;
@@ -184,6 +186,10 @@ impl fmt::Display for Finding {
                 f,
                 "the column `{value}` is read as weights ({other}): check that these are votes, and not kg, money, years or serial numbers"
             ),
+            Kind::WeightsMixed => {
+                write!(f, "only some weights in `{value}` are percentages ({other}), and `25%` is read as 25: write them all alike")
+            }
+            Kind::WeightsSum => write!(f, "the last row has as much weight as all the others, so it may be their total: {other}"),
             Kind::NumberColumn => {
                 write!(f, "the column `{value}` looks like member numbers ({other}), which would tell the voters apart")
             }

@@ -1,5 +1,7 @@
 //! Weights that are missing, are not read, or are no votes.
 
+use voting_api::Scale;
+
 use super::facts::{Facts, reading_as};
 use super::finding::{Finding, Kind};
 use crate::columns::assign::{INSPECTED_CELLS, is_body_weight, is_number};
@@ -25,9 +27,15 @@ static NOT_STAKE_PARTS: Words = Words::new("nummer schein zertifikat urkunde");
 static MONEY: Words = Words::new("eur euro usd gbp chf");
 static BARE_WEIGHT: Words = Words::new("weight gewicht");
 
+/// In a shorter list, the last weight too often equals the others by chance.
+const MIN_ROWS_WITH_SUM: usize = 4;
+
 pub(super) fn find(facts: &Facts<'_>) -> Vec<Finding> {
     let unread = facts.unread().filter(|(_, column)| !column.is_chosen).filter_map(|(at, column)| unread(facts, at, column));
-    let read = facts.grid.column_of(Field::Weight).map(|column| [missing(facts, column), doubtful(facts, column)]);
+    let read = facts
+        .grid
+        .column_of(Field::Weight)
+        .map(|column| [missing(facts, column), doubtful(facts, column), mixed(facts, column), sum(facts, column)]);
     read.into_iter().flatten().flatten().chain(unread).collect()
 }
 
@@ -48,6 +56,25 @@ fn doubtful(facts: &Facts<'_>, column: &Column) -> Option<Finding> {
     let is_doubtful = is_money || is_serial || all_within(1_901, 2_089) || BARE_WEIGHT.is(&column.heading) && all_within(30, 150);
     let found = Finding::new(Kind::WeightsDoubtful, &column.name).with(column.samples.join(", "));
     (is_doubtful && !column.is_chosen).then(|| found.remedy(reading_as(column, None)))
+}
+
+/// `25%` is read as 25, so it outweighs the `0.25` of somebody with the same share.
+fn mixed(facts: &Facts<'_>, column: &Column) -> Option<Finding> {
+    let cells = facts.people().map(|(_, row)| row.get(Field::Weight)).filter(|cell| !cell.is_empty());
+    let percent = cells.clone().find(|cell| cell.ends_with('%'))?;
+    let bare = cells.clone().find(|cell| !cell.ends_with('%'))?;
+    Some(Finding::new(Kind::WeightsMixed, &column.name).with(format!("{percent}, {bare}")))
+}
+
+/// A last row with as much weight as all the others may be their total, whatever it is called.
+fn sum(facts: &Facts<'_>, column: &Column) -> Option<Finding> {
+    let (last, row) = facts.people().last()?;
+    let parts = |weight: Weight| u128::from(weight.in_parts(Scale::FINEST.decimals()));
+    let all: u128 = facts.voters.iter().filter_map(|voter| voter.weight).map(parts).sum();
+    if facts.voters.len() < MIN_ROWS_WITH_SUM || all != 2 * parts(last.weight?) || !row.email().is_empty() {
+        return None;
+    }
+    Some(Finding::about(Kind::WeightsSum, &column.name, &[row])?.remedy(facts.skipping(&[row])))
 }
 
 fn unread(facts: &Facts<'_>, at: usize, column: &Column) -> Option<Finding> {

@@ -321,6 +321,14 @@ fn weights_are_neither_lost_nor_invented() {
 }
 
 #[test]
+fn weights_that_do_not_fit_the_others_get_a_warning() {
+    warns("Member no,Name,Weight\n11,Ann Lee,25%\n14,Bo Kim,0.25\n19,Cy Fox,50%\n", "weights_mixed", "25%, 0.25");
+    let file = "Member no,Name,Shares\n1A,Ann Lee,100\n1B,Bo Kim,200\n2A,Cy Fox,900\nAll,Whole building,1200\n";
+    assert_eq!(warns(file, "weights_sum", "Whole building").len(), 3);
+    assert!(warnings(&reading(file.replace("1200", "1100"))).is_empty());
+}
+
+#[test]
 fn names_are_found() {
     gives(
         "password,alee,ann@example.org,Ann Lee\npassword,bkim,bo@example.org,Bo Kim\n",
