@@ -466,3 +466,10 @@ fn a_suffix_tells_father_and_son_apart() {
     let text = "Party,First name,Last name,Suffix,Votes|Red,Al,Moor,Jr.,30|Red,Al,Moor,Sr.,28|Red,Bob,Lark,,50|Blue,Dan,Fox,,70";
     assert_eq!(plain("method = 'dhondt'\nseats = 2\n[lists]\norder = 'votes'", text).unwrap().0, "Bob Lark; Dan Fox");
 }
+
+#[test]
+fn later_choices_that_plurality_leaves_unread_are_named() {
+    let note = "plurality counts only the first choice";
+    assert_has(&plain("", "Rank 1,Rank 2|Ada,Bob|Ada,|Bob,Ada").unwrap().1, note);
+    assert!(!plain("", "Rank 1,Rank 2|Ada,|Ada,|Bob,").unwrap().1.contains(note));
+}

@@ -3,8 +3,9 @@
 //! A rule that differs from the default is recorded in [`BallotFile::said`], so that reports can repeat the count.
 
 use serde::Deserialize;
+use voting_count::CountMethodId;
 
-use super::{Advice, BallotFile, Ballots, Note, Setting, listed};
+use super::{Advice, BallotFile, Ballots, Format, Note, Setting, listed};
 
 /// Words that make a name a pool of write-ins.
 const POOL_WORDS: [&str; 7] = ["writein", "writeins", "uwi", "uwis", "undeclared", "scattering", "scatterings"];
@@ -92,6 +93,16 @@ impl BallotFile {
             _ => format!("{} pool the write-ins, so they are excluded first", listed(&names)),
         };
         std::iter::once(Note::with_advice(observation, &Advice::KeepWriteIns)).chain(self.notes.iter().cloned()).collect()
+    }
+
+    /// Returns a note if a method with one mark leaves the later choices of a table unread.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn note_on_later_choices(&self, method: CountMethodId) -> Option<Note> {
+        let Ballots::Rankings(ballots) = &self.ballots else { return None };
+        let has_later_choices = ballots.iter().any(|ballot| ballot.ranking.tiers().skip(1).any(|tier| tier.single().is_some()));
+        let are_unread = method == CountMethodId::Plurality && self.format == Format::CsvRanks && has_later_choices;
+        are_unread.then(|| Note("plurality counts only the first choice of each ballot".to_owned()))
     }
 
     /// Returns the candidates that a count excludes before its first stage.

@@ -90,11 +90,8 @@ impl FileCounter {
     /// The second half of [`Self::settle_doubts`].
     #[doc(hidden)]
     pub fn add_notes(&self, source: &mut Source) {
-        let has_later_choices = matches!(&source.file.ballots, Ballots::Rankings(ballots)
-            if ballots.iter().any(|ballot| ballot.ranking.tiers().skip(1).any(|tier| tier.single().is_some())));
-        let takes_one = self.rules.method == CountMethodId::Plurality && self.file.marks.is_none_or(|marks| marks == 1);
-        if takes_one && has_later_choices && source.file.format == Format::CsvRanks {
-            source.file.notes.push(Note("plurality counts only the first choice of each ballot".to_owned()));
+        if self.file.marks.is_none_or(|marks| marks == 1) {
+            source.file.notes.extend(source.file.note_on_later_choices(self.rules.method));
         }
         let Ok(bylaws) = self.bylaws(source) else { return };
         let mut contest = Contest::new("", self.rules.method, &source.file.candidates);

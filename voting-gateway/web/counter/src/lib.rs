@@ -116,7 +116,8 @@ impl Opened {
         let file = request.apply_to(file.clone())?;
         let rules = request.rules(method)?;
         let source = resolve_doubts(Source { name: self.name.clone(), digest: self.digest, file }, &rules)?;
-        let notes = source.file.notes.iter().map(Remark::from).collect();
+        let unread = source.file.note_on_later_choices(method);
+        let notes = source.file.notes.iter().chain(&unread).map(Remark::from).collect();
         let counted = source.count(&rules)?;
         Ok(Report { notes, text: counted.text(), page: counted.page(), json: counted.to_json()? })
     }
