@@ -251,6 +251,22 @@ async fn a_nomination_does_not_pass_on_with_a_member_number() {
 }
 
 #[tokio::test]
+async fn somebody_who_takes_over_a_member_number_can_give_their_own_support() {
+    let club = Club::start().await;
+    let election = club.call(Draft::new("Board"), json!({"supporters": 2})).await;
+    let number = club.stand(&election, "Ada").await;
+    club.member(&election, "Ben").await.support(number, &NominationSupport::new(true)).await.unwrap();
+    election.correct_voter("2", &from_value(json!({"name": "Tom Lee"})).unwrap()).await.unwrap();
+
+    let tom = club.member(&election, "Tom").await;
+    let seen = tom.show().await.unwrap().nominations.remove(0);
+    assert_eq!(seen.support, 0);
+    assert!(seen.mine.may_support, "{seen:?}");
+    assert_eq!(tom.support(number, &NominationSupport::new(true)).await.unwrap().support, 1);
+    club.gateway.stop().await;
+}
+
+#[tokio::test]
 async fn a_nominee_who_has_left_the_group_that_may_stand_is_not_admitted() {
     let club = Club::start().await;
     let election = club.call(Draft::new("Board"), json!({"may_stand": [{"column": "Employer", "value": "Ben"}]})).await;

@@ -100,7 +100,8 @@ fn choose<'a>(posts: &'a [PostHolders], args: &Args, election: &Election) -> Res
             ),
         )),
         [] => Err(CliError::usage(
-            "no post has that title, unless it was never voted on, or is waiting for a run-off, a casting vote or a held-back result",
+            "no post has that title among the decided ones; it may never have been voted on, or be waiting for a run-off, a casting \
+             vote or a held-back result",
             format!("{AFTER_MOTION} See the decided posts and their winners: {list}"),
         )),
         _ => Err(CliError::usage("several posts match", format!("give --question the post's number in this list: {list}"))),

@@ -296,6 +296,9 @@ impl Nominations {
         let post = nomination.post.and_then(|number| book.call.post(number)).map(|post| post.title.clone());
         let mut mails = Vec::new();
         for supporter in previous.supporters_lost_in(nomination) {
+            if book.departed.has_left_roll(&supporter.label, &supporter.name) {
+                continue;
+            }
             mails.push(NominationMail {
                 election: book.election,
                 to: NominationReader::Member(supporter.label.clone()),
@@ -308,18 +311,20 @@ impl Nominations {
         self.mail.tell_of_rewording(&mails).await
     }
 
-    /// Mails the nominee. The proposer hears of a decision too.
+    /// Mails the nominee. The proposer hears of a decision too. Whoever has taken over their member number hears nothing.
     async fn tell(&self, Changed { book, nomination, .. }: &Changed, news: NominationNews) -> Result<(), Problem> {
         let mut readers = Vec::new();
         if let Some(nominee) = &nomination.nominee {
             let pass = NomineePass { number: nomination.number, salt: nomination.salt };
             let outsider =
                 nominee.email.clone().map(|address| NominationReader::Outsider { name: nominee.name.clone(), address, pass });
-            readers.extend(nominee.label.clone().map(NominationReader::Member).or(outsider));
+            let label = nominee.label.clone().filter(|label| !book.departed.has_left_roll(label, &nominee.name));
+            readers.extend(label.map(NominationReader::Member).or(outsider));
         }
         let nominees = readers.len();
         if let Some(proposer) = nomination.proposer.as_ref().filter(|_| matches!(news, NominationNews::Decided { .. }))
             && proposer.erased.is_none()
+            && !book.departed.has_left_roll(&proposer.label, &proposer.name)
             && nomination.nominee_label() != Some(proposer.label.as_str())
         {
             readers.push(NominationReader::Member(proposer.label.clone()));

@@ -204,7 +204,7 @@ impl Nominations {
         Ok(Some((Book { is_over, departed, ..book }, unchanged)))
     }
 
-    /// Returns the supporters and nominees who are no longer on the roll or in their group. They count again if they come back.
+    /// Returns those in the book who are no longer on the roll or in their group. They count again if they come back.
     async fn departed(&self, book: &Book) -> Result<Leavers, Problem> {
         let mut leavers = Leavers::default();
         if book.nominations.is_empty() {
@@ -215,6 +215,9 @@ impl Nominations {
         let mut people = Vec::new();
         for nomination in &book.nominations {
             people.extend(nomination.supports.iter().map(|support| (&support.by.label, &support.by.name)));
+            if let Some(proposer) = &nomination.proposer {
+                people.push((&proposer.label, &proposer.name));
+            }
             if let Some(Nominee { label: Some(label), name, .. }) = &nomination.nominee {
                 people.push((label, name));
             }

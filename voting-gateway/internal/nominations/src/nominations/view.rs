@@ -127,7 +127,7 @@ fn own_part(tally: &Tally<'_>, known: &Nomination, actor: &Actor, now: Timestamp
     }
     .build();
     if let Some(member) = actor.member.as_ref().filter(|_| book.call.needed_for(known.post) > 0) {
-        let own = tally.judged(known).into_iter().find(|(support, _)| support.by.is(&member.label));
+        let own = tally.judged(known).into_iter().find(|(support, _)| actor.has_signed(&support.by));
         mine.obstacle = own.map_or_else(|| tally.obstacle_to(known, member), |(_, obstacle)| obstacle);
         let could_give = known.is_alive() && mine.obstacle.is_none();
         mine.may_support = (mine.supports || could_give) && book.check_may_support(actor, known, now).is_ok();
