@@ -7,7 +7,7 @@ use serde_json::json;
 use voting_core::ballot::Selection;
 use voting_core::ranking::Ranking;
 
-use crate::own_rules::{Synod, open_ballots, options};
+use crate::own_rules::{Synod, marks, open_ballots, options};
 use crate::own_rules_mixed::{Session, post};
 use crate::support::{Gateway, asking, key_of};
 
@@ -123,6 +123,54 @@ async fn an_amendment_is_minuted_against_the_corrected_wording() {
     post(&synod, &format!("{}/amendments", session.path), json!({"motion": motion, "wording": "The fee is ten."})).await;
     let minutes = minutes_of(&synod, &session).await;
     assert!(minutes.contains("Original wording The fee is nine."), "{minutes}");
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_motion_is_minuted_in_its_corrected_wording_however_it_is_decided() {
+    let synod = Synod::start().await;
+    let titles = ["Fee", "Rent", "Fine"];
+    let motions = titles.map(|title| json!({"title": title, "motion": true, "text": format!("{title} is nien euros.")}));
+    let session = Session::open(&synod, json!({"title": "Synod", "secrecy": "open"}), &motions, &[1, 2]).await;
+    for (title, vote) in titles.iter().zip(&session.votes) {
+        let correction = json!({"place": "question-text", "question": 0, "corrected": format!("{title} is nine euros.")});
+        post(&synod, &format!("/elections/{vote}/corrections"), correction).await;
+    }
+    // By ballot, by hands, and by hands after a cancelled ballot.
+    session.hold(&synod, &session.votes[0], &[0, 0]).await;
+    let decisions = format!("{}/decisions", session.path);
+    post(&synod, &decisions, json!({"subject": session.votes[1], "by": "hands", "outcome": "carried"})).await;
+    let fine = format!("{}/votes/{}", session.path, session.votes[2]);
+    post(&synod, &format!("{fine}/open"), json!({})).await;
+    post(&synod, &format!("{fine}/cancel"), json!({"reason": "The network failed"})).await;
+    post(&synod, &decisions, json!({"subject": session.votes[2], "by": "hands", "outcome": "carried"})).await;
+
+    let minutes = minutes_of(&synod, &session).await;
+    for title in titles {
+        // The remark on the correction quotes both. The item has only the right one.
+        assert_eq!(minutes.matches(&format!("{title} is nien euros.")).count(), 1, "{minutes}");
+        assert_eq!(minutes.matches(&format!("{title} is nine euros.")).count(), 2, "{minutes}");
+    }
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_election_is_minuted_with_its_corrected_description_and_wording() {
+    let synod = Synod::start().await;
+    let mut new = open_ballots(&json!([{"title": "Fee", "motion": true, "text": "The fee is nien."}]));
+    new["description"] = json!("Held in Mai.");
+    let election = synod.open(new).await;
+    let path = format!("/elections/{}", election.id());
+    let corrections = format!("{path}/corrections");
+    post(&synod, &corrections, json!({"place": "description", "corrected": "Held in May."})).await;
+    post(&synod, &corrections, json!({"place": "question-text", "question": 0, "corrected": "The fee is nine."})).await;
+    synod.vote(&election, [vec![marks(&[0])]]).await;
+    synod.close(&election).await;
+    let minutes = pdf_text(&synod.gateway, &format!("{path}/minutes.pdf"), Some(&synod.admin)).await;
+    // The remarks on the corrections quote each wording once.
+    for (words, times) in [("Held in Mai.", 1), ("Held in May.", 2), ("The fee is nien.", 1), ("The fee is nine.", 2)] {
+        assert_eq!(minutes.matches(words).count(), times, "{words}: {minutes}");
+    }
     synod.gateway.stop().await;
 }
 

@@ -2,10 +2,10 @@
 
 use voting_api::{AgendaItem, AgendaKind, AgendaStatus, AmendmentModel, AmendmentStatus, DecisionModel, SetAsideBy};
 use voting_core::election::{Attachment, Phase};
-use voting_core::entry::Proceeding;
+use voting_core::entry::{Proceeding, Wording};
 use voting_core::ids::{ElectionId, ItemId};
 use voting_core::state::{ElectionState, Position};
-use voting_gateway_elections::agenda::{casting_votes, corrected_wording, decision_rules, wording_of};
+use voting_gateway_elections::agenda::{casting_votes, corrected_wording, decision_rules};
 use voting_gateway_statements::declared::{chairs_word, changes, sentence};
 use voting_minutes::proceedings::{Amendment, Ballot, Declaration, Entry, Item, Note};
 use voting_minutes::{End, Meeting};
@@ -90,8 +90,7 @@ impl Course<'_> {
                 let Some(vote) = recorded.votes.get_mut(at) else { continue };
                 vote.is_from_floor = is_from_floor;
                 if let (End::Counted { count, .. }, false) = (&mut vote.end, item.amendments.is_empty()) {
-                    let is_on_it =
-                        self.vote(id).is_some_and(|vote| wording_of(vote.definition(), vote.terms()) == wording.as_str());
+                    let is_on_it = self.vote(id).is_some_and(|vote| corrected_wording(vote) == wording.as_str());
                     for question in &mut count.questions {
                         // The remark on ballots that were left sealed follows the wording, and must stay.
                         let remark = question.wording.strip_prefix(&format!("{wording}\n\n")).filter(|_| is_on_it);
@@ -156,7 +155,8 @@ impl Course<'_> {
             if amendment.is_none() && decision.title != item.title {
                 declaration.title.clone_from(&decision.title);
             }
-            if amendment.is_none() && decision.wording != decision.title && decision.wording != self.wording(item) {
+            let stands_above = self.states_wording(item) && decision.wording == self.wording(item);
+            if amendment.is_none() && decision.wording != decision.title && !stands_above {
                 declaration.wording.clone_from(&decision.wording);
             }
             events.push((Some(position), vec![Entry::Decision(declaration)]));
@@ -197,21 +197,30 @@ impl Course<'_> {
     /// Returns the text and the files of a topic, or of a vote on one question.
     fn subject(&self, item: &AgendaItem) -> (&str, &[Attachment]) {
         let topic = item.id.parse::<ItemId>().ok().and_then(|id| self.meeting.proceedings().topic(id));
-        let question = self.vote(&item.id).filter(|_| item.kind != AgendaKind::Ballot).map(|vote| vote.terms().question(0));
-        match (topic, question) {
+        let vote = self.vote(&item.id).filter(|_| item.kind != AgendaKind::Ballot);
+        match (topic, vote) {
             (Some(topic), _) => (topic.text.as_str(), topic.attachments.as_slice()),
-            (None, Some(question)) => (question.text.as_str(), question.attachments.as_slice()),
+            (None, Some(vote)) => {
+                let text = vote.wording(&Wording::QuestionText { question: 0 }).unwrap_or_default();
+                (text, vote.terms().question(0).attachments.as_slice())
+            }
             (None, None) => ("", [].as_slice()),
         }
     }
 
     fn original(&self, item: &AgendaItem) -> String {
-        let of_vote = self.vote(&item.id).map(|vote| wording_of(vote.definition(), vote.terms()));
+        let of_vote = self.vote(&item.id).map(corrected_wording);
         of_vote.unwrap_or_else(|| self.subject(item).0).to_owned()
     }
 
     fn wording(&self, item: &AgendaItem) -> String {
         item.final_wording.clone().unwrap_or_else(|| self.original(item))
+    }
+
+    /// Whether the item's heading, its amendments or a ballot give its wording. A cancelled ballot has none.
+    fn states_wording(&self, item: &AgendaItem) -> bool {
+        let is_published = |id: &String| self.vote(id).is_some_and(|vote| vote.phase() == Phase::Published);
+        !self.has_ballot(item) || !item.amendments.is_empty() || item.votes.iter().any(is_published)
     }
 
     fn has_ballot(&self, item: &AgendaItem) -> bool {

@@ -108,7 +108,8 @@ impl Issuer<'_> {
             network: self.ledgers.genesis().digest().to_string(),
         };
         let organisation = self.letterhead().await?;
-        let minutes = Minutes { organisation, title: texts.title, description: texts.description, subject, verification };
+        let description = corrected_text(&texts.description, Wording::Description, election).to_owned();
+        let minutes = Minutes { organisation, title: texts.title, description, subject, verification };
         particulars.units = if self.units.is_known() { Units::Decimals(self.units.scale().decimals()) } else { Units::Unknown };
         particulars.has_weak_threshold = election.definition().secrecy.has_weak_threshold();
         particulars.is_single_server = self.is_single_server;
@@ -298,6 +299,14 @@ impl Reader {
         let utc = i64::try_from(at.as_millis()).ok().and_then(chrono::DateTime::from_timestamp_millis).unwrap_or_default();
         let at = self.zone.from_utc_datetime(&utc.naive_utc());
         Time { date: (at.year(), at.month(), at.day()), clock: (at.hour(), at.minute()), zone: at.format("%Z").to_string() }
+    }
+}
+
+/// Returns a text as it was last corrected. A translation stays as it is, because only the original is corrected.
+fn corrected_text<'a>(text: &'a str, place: Wording, election: &'a ElectionState) -> &'a str {
+    match election.wording(&place) {
+        Some(corrected) if election.original_wording(&place) == Some(text) => corrected,
+        _ => text,
     }
 }
 

@@ -13,6 +13,8 @@ use voting_gateway_statements::counted::{self, Counted, misleading_sides};
 use voting_minutes::{Base, Choice, Decision, Headcount, Kind, Majority, Purpose, Question, Quorum, Rule, Tie, TieBreak, Unit};
 use voting_wording::Language;
 
+use super::corrected_text;
+
 /// Describes a contest. `texts` is the definition in `language`. Returns `None` if it is not counted.
 pub(super) fn of(
     account: &ResultAccount,
@@ -55,9 +57,10 @@ pub(super) fn of(
     };
     let translation = election.terms().languages().and_then(|languages| languages.translation(language.tag()));
     let wording = translation.and_then(|translation| Some(&translation.contests.get(place)?.text));
+    let wording = wording.filter(|text| !text.is_empty()).unwrap_or(&terms.text);
     let mut question = Question {
         title: texts.title.clone(),
-        wording: wording.filter(|text| !text.is_empty()).unwrap_or(&terms.text).clone(),
+        wording: corrected_text(wording, Wording::QuestionText { question: account.contest }, election).to_owned(),
         attachments: terms.attachments.iter().map(|file| (file.name.clone(), file.sha256.to_string())).collect(),
         kind,
         rule,
