@@ -25,7 +25,7 @@ pub(crate) async fn resolve_meeting(client: &Client, typed: &str) -> Result<Elec
 /// Finds a vote by its number in the meeting, its title, its id, or a prefix of either. A number that no vote has is
 /// that of an item of the agenda.
 pub(crate) fn find_vote(meeting: &Meeting, typed: &str) -> Result<ElectionId> {
-    let listed: Vec<_> = meeting.votes.iter().filter_map(Listed::of_vote).collect();
+    let listed = Listed::of_votes(meeting);
     let place = typed.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
     let of_item = |place: usize| numbered_items(meeting).into_iter().nth(place).and_then(|item| item.votes.last());
     let numbered = place.and_then(|place| meeting.votes.get(place).map(|vote| &vote.id).or_else(|| of_item(place)));

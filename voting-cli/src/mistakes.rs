@@ -2,6 +2,7 @@
 
 use voting_client::api::full::Election;
 use voting_client::api::{CorrectionModel, ReplacedElection, WordingPlace};
+use voting_client::voter::option_named;
 use voting_core::count::bylaws::Bylaws;
 use voting_core::election::{Contest, Terms};
 use voting_gateway_statements::corrections::correction;
@@ -52,6 +53,27 @@ pub(crate) fn corrected(at: usize, contest: &Contest, bylaws: &Bylaws, correctio
         }
     }
     (contest, bylaws)
+}
+
+/// Returns a question and its own rules as they were announced, and after each correction.
+pub(crate) fn versions(at: usize, contest: &Contest, bylaws: &Bylaws, corrections: &[CorrectionModel]) -> Vec<(Contest, Bylaws)> {
+    (0..=corrections.len()).map(|made| corrected(at, contest, bylaws, &corrections[..made])).collect()
+}
+
+/// Finds an option by any name that it has had. The ledger never gives that name to another option.
+pub(crate) fn option_ever_named(at: usize, contest: &Contest, corrections: &[CorrectionModel], typed: &str) -> Option<u16> {
+    let all: Vec<Contest> = versions(at, contest, Bylaws::none(), corrections).into_iter().map(|(version, _)| version).collect();
+    option_in_any(&all, typed)
+}
+
+/// Finds an option in any version of a question. An exact name comes first, because two names may differ only in case.
+pub(crate) fn option_in_any(versions: &[Contest], typed: &str) -> Option<u16> {
+    for version in versions {
+        if let Some(index) = version.options.iter().position(|option| option.name == typed) {
+            return u16::try_from(index).ok();
+        }
+    }
+    versions.iter().find_map(|version| option_named(version, typed))
 }
 
 /// Writes a corrected name together with the one that was announced.

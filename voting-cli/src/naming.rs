@@ -1,5 +1,6 @@
 //! Finds the election, question or option that a user names. An election is named by its title, its id, or a prefix of either.
 
+use voting_client::api::WordingPlace;
 use voting_client::naming::{Named, matching};
 use voting_client::office::Election;
 use voting_client::partner::GuardedLink;
@@ -43,7 +44,22 @@ impl Listed {
         })
     }
 
-    pub(crate) fn of_vote(vote: &MeetingVote) -> Option<Self> {
+    /// Lists a meeting's votes under every title that they have had, the newest first.
+    pub(crate) fn of_votes(meeting: &Meeting) -> Vec<Self> {
+        let mut listed = Vec::new();
+        for vote in &meeting.votes {
+            let Some(original) = Self::of_vote(vote) else { continue };
+            for made in meeting.corrections.iter().rev() {
+                if made.election_id == vote.id && made.place == WordingPlace::Title {
+                    listed.push(Self { title: made.corrected.clone(), ..original.clone() });
+                }
+            }
+            listed.push(original);
+        }
+        listed
+    }
+
+    fn of_vote(vote: &MeetingVote) -> Option<Self> {
         let reason = vote.cancel_reason.as_deref().and_then(ServerReason::of);
         let is_superseded = matches!(reason, Some(ServerReason::Amended | ServerReason::DecidedWithoutBallot));
         Some(Self { id: vote.id.parse().ok()?, title: vote.title.clone(), phase: vote.phase.clone(), is_superseded })
@@ -77,7 +93,7 @@ pub(crate) async fn resolve(client: &Client, typed: &str) -> Result<ElectionId> 
     };
     listed.extend(meetings.iter().filter_map(Listed::of_meeting));
     if matching(&listed, typed).is_empty() {
-        listed = meetings.iter().flat_map(|meeting| &meeting.votes).filter_map(Listed::of_vote).collect();
+        listed = meetings.iter().flat_map(Listed::of_votes).collect();
     }
     pick(&listed, typed)
 }
@@ -114,6 +130,8 @@ fn pick(elections: &[Listed], typed: &str) -> Result<ElectionId> {
 /// Finds the one that the user means. `kind` says what they are, and `next` where to see them.
 pub(crate) fn pick_a(kind: &str, listed: &[Listed], typed: &str, next: &str) -> Result<ElectionId> {
     let mut found = matching(listed, typed);
+    // A prefix or an id can match several titles of one vote.
+    found.dedup_by_key(|one| one.id);
     // The title of an amended motion means the vote on its final wording, and that of a replaced election its replacement.
     let titles: Vec<_> = found.iter().filter(|one| !one.is_superseded).map(|one| one.title.clone()).collect();
     found.retain(|one| !(one.is_superseded && titles.contains(&one.title)));

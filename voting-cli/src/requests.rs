@@ -1,13 +1,19 @@
 //! Requests that a second organiser must agree to: adding late voters, striking voters, and withdrawing a candidate.
 
 use voting_client::api::ChangeRisk;
+use voting_client::api::full::WithdrawalRequest;
 use voting_client::office::Election;
 use voting_core::ElectionId;
+use voting_core::election::Phase;
 
+use crate::consent::Consent;
+use crate::exit::Result;
 use crate::output::Output;
 
 /// The state of a request that nobody has answered.
 const ASKED: &str = "asked";
+/// The state of a withdrawal that has taken effect.
+const LEFT_OUT: &str = "left-out";
 
 /// Says who can agree to a request that has just been made.
 pub(crate) fn note_who_can_agree(id: ElectionId, out: &Output) {
@@ -29,18 +35,51 @@ pub(crate) async fn warn_of_unanswered(election: &Election, out: &Output) -> boo
     if adds {
         out.warn(format!("a request to add voters is unanswered, and lapses when voting closes: voting voters late {id}"));
     }
-    let withdraws = has_unanswered_withdrawal(election).await;
-    if withdraws {
-        out.warn(format!(
-            "a request to withdraw a candidate is unanswered, so they are still in the count: voting elections withdraw {id}"
-        ));
-    }
+    let withdraws = warn_of_unanswered_withdrawal(election, out).await;
     adds || withdraws
 }
 
-/// Whether a request to withdraw a candidate is known to be unanswered.
-pub(crate) async fn has_unanswered_withdrawal(election: &Election) -> bool {
-    election.withdrawals().await.is_ok_and(|all| all.requests.iter().any(|request| request.state == ASKED))
+/// Warns if a request to withdraw a candidate is known to be unanswered, and returns whether it did.
+///
+/// Such a request can be granted until the count. So every command that can finish a count, cancel a vote or decide it without a
+/// ballot calls this first, and so does one that publishes a result.
+pub(crate) async fn warn_of_unanswered_withdrawal(election: &Election, out: &Output) -> bool {
+    let Ok(all) = election.withdrawals_full().await else { return false };
+    if !all.requests.iter().any(|request| is_pending(request, &all.requests)) {
+        return false;
+    }
+    let fate = if is_too_late_to_withdraw(election).await {
+        "and has lapsed, so they were not left out"
+    } else {
+        "so they can still be elected. It lapses once the vote is counted, decided or cancelled"
+    };
+    out.warn(format!("a request to withdraw a candidate is unanswered, {fate}: voting elections withdraw {}", election.id()));
+    true
+}
+
+/// Like [`warn_of_unanswered_withdrawal`], for a command that would not ask for confirmation otherwise.
+pub(crate) async fn confirm_unanswered_withdrawal(
+    election: &Election,
+    consent: Consent,
+    out: &Output,
+    refused: &str,
+) -> Result<()> {
+    if warn_of_unanswered_withdrawal(election, out).await {
+        consent.confirm(out, "Go on anyway?", refused)?;
+    }
+    Ok(())
+}
+
+/// Whether an election is known to be counted or cancelled.
+pub(crate) async fn is_too_late_to_withdraw(election: &Election) -> bool {
+    election.show().await.is_ok_and(|shown| shown.election.phase > Phase::Closed)
+}
+
+/// Whether a request is unanswered, and no other has left the same candidate out.
+fn is_pending(request: &WithdrawalRequest, all: &[WithdrawalRequest]) -> bool {
+    let is_granted =
+        |other: &WithdrawalRequest| other.state == LEFT_OUT && other.contest == request.contest && other.option == request.option;
+    request.state == ASKED && !all.iter().any(is_granted)
 }
 
 /// Warns of what agreeing to a request would do to the result, or to the secrecy of ballots.

@@ -44,3 +44,58 @@ fn a_typo_is_corrected_and_an_old_link_votes_in_the_replacement() {
     secretary.run(&["elections", "close", &new]).exits(0);
     secretary.run(&["elections", "results", &new]).exits(0).says("Adah (corrected from Ada)");
 }
+
+#[test]
+fn each_step_of_a_count_warns_of_an_unanswered_withdrawal_and_takes_any_former_name() {
+    const UNANSWERED: &str = "a request to withdraw a candidate is unanswered, so they can still be elected";
+    let server = Server::start("");
+    let ann = server.administrator("ann@example.org");
+    let ben = server.administrator("ben@example.org");
+    let create = "elections create --output json --title Chair --open --candidate Ada --candidate Bob --candidate Cyd";
+    let created = ann.line(&format!("{create} --ties person --paper paper-wins")).exits(0).json();
+    let id = created["id"].as_str().unwrap();
+    ann.with_stdin("Member no;Name\n1;Member One\n2;Member Two\n", &["voters", "add", id, "-"]).exits(0);
+    ann.publish_and_open(id);
+    ann.line("elections correct Chair --from Bob --to Rob").exits(0);
+    ann.line("elections correct Chair --from Rob --to Robin").exits(0);
+    ann.line("paper mark Chair --voter 1 --voter 2").exits(0);
+    ann.line("elections close Chair").exits(0);
+
+    ann.line("elections withdraw Chair --candidate Rob --reason Ill").exits(0).on_stderr("lapses as soon as the count finishes");
+    ann.line("paper settle Chair").exits(0).on_stderr(UNANSWERED);
+    for teller in [&ann, &ben] {
+        teller.line("paper count Chair --votes Ada=1 --votes Rob=1").exits(0).on_stderr(UNANSWERED);
+    }
+    ann.wait_until(id, |election| election["awaits"] == "tie");
+    ann.line("elections decide-tie Chair --winner Rob --decided-by Coin").exits(0).on_stderr(UNANSWERED);
+}
+
+#[test]
+fn publishing_and_cancelling_warn_of_an_unanswered_withdrawal_unless_another_was_granted() {
+    const UNANSWERED: &str = "a request to withdraw a candidate is unanswered";
+    let server = Server::start("");
+    let ann = server.administrator("ann@example.org");
+    let ben = server.administrator("ben@example.org");
+    let open_with_request = |title: &str| {
+        let create = "elections create --output json --open --candidate Ada --candidate Bob --candidate Cyd";
+        let created = ann.line(&format!("{create} --title {title}")).exits(0).json();
+        let id = created["id"].as_str().unwrap();
+        ann.with_stdin("Member no;Name\n1;Member One\n", &["voters", "add", id, "-"]).exits(0);
+        ann.publish_and_open(id);
+        ann.run(&["vote", &ann.links(id)["1"], "--choice", "Bob"]).exits(0);
+        ann.line(&format!("elections withdraw {id} --candidate Bob --reason Ill")).exits(0);
+    };
+
+    open_with_request("Chair");
+    ann.line("elections close Chair --hold-result").exits(0).on_stderr(UNANSWERED);
+    ann.line("elections publish-result Chair").exits(0).on_stderr(UNANSWERED).on_stderr("has lapsed");
+
+    open_with_request("Keeper");
+    ann.line("elections cancel Keeper --reason Storm").exits(0).on_stderr(UNANSWERED);
+
+    open_with_request("Auditor");
+    ben.line("elections withdraw Auditor --candidate Bob --reason Abroad").exits(0);
+    ben.line("elections withdraw Auditor --agree 1").exits(0);
+    let closed = ann.line("elections close Auditor").exits(0).stderr;
+    assert!(!closed.contains(UNANSWERED), "{closed}");
+}

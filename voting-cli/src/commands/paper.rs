@@ -18,6 +18,7 @@ use crate::exit::{CliError, Result};
 use crate::lists::read_file;
 use crate::naming::managed;
 use crate::output::pluralize;
+use crate::requests::warn_of_unanswered_withdrawal;
 
 /// Add paper ballots to an election: mark their voters, settle the marks, and enter the tellers' figures.
 #[derive(Debug, clap::Args)]
@@ -126,6 +127,7 @@ async fn settle(election: &Election, consent: Consent, context: &Context) -> Res
     let before = election.paper_full().await?;
     if before.stage == PaperStage::Settling {
         warn_of_unopened(election, &before, context).await?;
+        warn_of_unanswered_withdrawal(election, &context.out).await;
         let marked = pluralize(before.marked, "voter is", "voters are");
         let question = format!("{marked} marked. Once that is settled, no mark can be added or taken back.\nSettle it?");
         consent.confirm(&context.out, &question, "the marks can still be changed")?;

@@ -37,3 +37,19 @@ fn meetings_take_the_verbs_of_elections_and_elections_those_of_meetings() {
     admin.line("meetings cancel Spring --reason Storm").exits(0).says("is cancelled");
     admin.line("meetings hold Spring --reason Disputed").exits(0).says("on hold");
 }
+
+#[test]
+fn a_vote_is_found_by_its_corrected_title_and_a_sole_candidate_is_withdrawn_by_cancelling_it() {
+    let network = Network::start();
+    let admin = network.person("admin");
+    spring(&admin, "--by-name");
+    admin.line("meetings open Spring").exits(0);
+    admin.line("meetings check-in Spring 1 2 3").exits(0);
+    admin.line("meetings ask Spring --title Tresurer --candidate Ada --for-against --by-name").exits(0);
+    admin.line("meetings correct Spring Tresurer --from Tresurer --to Treasurer --all").exits(0);
+    for title in ["Treasurer", "Tresurer", "Tre"] {
+        let refused = admin.line(&format!("meetings withdraw Spring {title} --candidate Ada --reason Ill")).exits(2);
+        refused.says("voting meetings cancel-vote");
+    }
+    admin.line("meetings cancel-vote Spring Treasurer --reason Ill").exits(0);
+}

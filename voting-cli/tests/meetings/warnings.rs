@@ -2,6 +2,7 @@
 
 use super::commands::spring;
 use crate::support::network::Network;
+use crate::support::terminal::typed;
 
 #[test]
 fn announcing_warns_of_the_labels_of_a_removed_vote() {
@@ -65,6 +66,28 @@ fn a_repeat_and_a_decision_warn_of_an_unanswered_withdrawal() {
     admin.line(&format!("elections withdraw {called} --candidate Bob --reason Ineligible")).exits(0);
     admin.line("meetings close-vote Autumn --wait 60 --yes").exits(0);
     admin.line("meetings repeat Autumn").exits(0).on_stderr("A request to withdraw Bob has not been answered");
+}
+
+#[test]
+fn a_cancellation_and_a_count_by_head_warn_of_an_unanswered_withdrawal() {
+    const NOT_CARRIED_OVER: &str = "A request to withdraw Bob has not been answered";
+    let network = Network::start();
+    let admin = network.person("admin");
+    admin.line("meetings create --title Autumn").exits(0);
+    admin.with_stdin("Member no;Name;Weight\n1;Ann;1\n2;Ben;2\n3;Cem;4\n", &["voters", "add", "Autumn", "-"]).exits(0);
+    admin.line("meetings open Autumn").exits(0);
+    admin.line("meetings check-in Autumn 1 2 3").exits(0);
+    admin.line("meetings ask Autumn --title Chair --by-name --candidate Ada --candidate Bob --candidate Cyd").exits(0);
+    let withdraw = "meetings withdraw Autumn --candidate Bob --reason Ill";
+
+    admin.line(withdraw).exits(0);
+    let cancel = ["meetings", "cancel-vote", "Autumn", "--reason", "Wifi"];
+    typed(&admin, &cancel, &[("[y/N] ", "n\n")]).exits(2).says("the vote stays as it is");
+    admin.run(&cancel).exits(0).on_stderr("is unanswered, so they can still be elected");
+    admin.line("meetings repeat Autumn").exits(0).on_stderr(NOT_CARRIED_OVER);
+
+    admin.line(withdraw).exits(0);
+    admin.line("meetings by-head Autumn").exits(0).on_stderr(NOT_CARRIED_OVER);
 }
 
 #[test]

@@ -13,10 +13,11 @@ use crate::consent::Consent;
 use crate::context::Context;
 use crate::decisions::{awaited_step, describe_too_few, describe_total};
 use crate::exit::{CliError, Exit, Result};
-use crate::mistakes::{corrected_name, mark_name};
+use crate::mistakes::{corrected_name, mark_name, option_ever_named};
 use crate::naming::managed;
 use crate::open_tie::{describe, describe_tied, has_one_winner, names_of, picked_for, swap_if_asked_for_winner, what_to_pick};
 use crate::output::sanitize;
+use crate::requests::warn_of_unanswered_withdrawal;
 
 /// Declare that nobody else will be struck from the roll, so that the count can begin (organisers).
 ///
@@ -65,6 +66,7 @@ pub(super) async fn final_roll(client: &Client, context: &Context, args: &FinalR
         if let Some(too_few) = TooFewLeft::of(election.full.voted, needed) {
             out.warn(describe_too_few(too_few));
         }
+        warn_of_unanswered_withdrawal(&handle, out).await;
         if args.consent.needs_prompt(out) {
             let question = format!(
                 "In `{}`, {}. Once the roll is final, nobody else can be struck, and the count begins.\nDeclare it final at {}?",
@@ -106,6 +108,7 @@ pub(super) async fn tie(client: &Client, context: &Context, args: &TieArgs) -> R
     let picked = if args.winner.is_some() { picks_for_winner(&tie, &named)? } else { named };
     let leads_to = handle.tie_leads_to(&tie, &picked).await?;
     let summary = describe_decision(&tie, &picked, leads_to.as_deref());
+    warn_of_unanswered_withdrawal(&handle, out).await;
     if args.consent.needs_prompt(out) {
         let question = format!(
             "{}{summary}\nThe decision cannot be changed, and is published with the result.\nRecord it at {}?",
@@ -179,14 +182,22 @@ fn option_of(index: u16, contest: &Contest, bylaws: &Bylaws) -> Option<usize> {
     contest.options.iter().position(|option| option.name == name)
 }
 
-/// Returns the indexes of those whom the arguments name, by their original or their corrected names.
+/// Returns the indexes of those whom the arguments name, by any name that they have had.
 fn find_named(tie: &OpenTieModel, election: &ParsedElection, args: &TieArgs) -> Result<Vec<u16>> {
     let [original, corrected, both] = [Names::Original, Names::Corrected, Names::Both].map(|names| renamed(tie, election, names));
     let mut named = Vec::new();
     for name in args.winner.iter().chain(&args.pick) {
-        named.push(find_tied(&both, name).or_else(|_| find_tied(&original, name)).or_else(|_| find_tied(&corrected, name))?);
+        let announced = announced_name(election, usize::from(tie.contest), name).unwrap_or(name.as_str());
+        named.push(find_tied(&both, name).or_else(|_| find_tied(&original, announced)).or_else(|_| find_tied(&corrected, name))?);
     }
     Ok(named)
+}
+
+/// Returns the name under which an option was announced, given any that it has had.
+fn announced_name<'a>(election: &'a ParsedElection, at: usize, typed: &str) -> Option<&'a str> {
+    let contest = election.contests.get(at)?;
+    let option = option_ever_named(at, contest, &election.full.corrections, typed.trim())?;
+    Some(contest.options.get(usize::from(option))?.name.as_str())
 }
 
 /// Returns the picks that let somebody win.

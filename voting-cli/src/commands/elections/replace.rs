@@ -9,6 +9,7 @@ use crate::consent::Consent;
 use crate::context::Context;
 use crate::exit::Result;
 use crate::naming::managed;
+use crate::requests::warn_of_unanswered_withdrawal;
 
 /// Replace an election that has a serious mistake, so that people vote again (organisers).
 ///
@@ -40,6 +41,9 @@ pub(super) struct Args {
 
 pub(super) async fn run(client: &Client, context: &Context, args: Args) -> Result<()> {
     let handle = managed(client, &args.which.election).await?;
+    if args.stop {
+        warn_of_unanswered_withdrawal(&handle, &context.out).await;
+    }
     if args.stop && args.consent.needs_prompt(&context.out) {
         let title = handle.show().await?.election.full.title;
         let question =

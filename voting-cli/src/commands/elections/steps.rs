@@ -22,7 +22,7 @@ use crate::journey;
 use crate::local_time::format_relative;
 use crate::naming::managed;
 use crate::partner;
-use crate::requests::warn_of_unanswered;
+use crate::requests::{warn_of_unanswered, warn_of_unanswered_withdrawal};
 
 const SECOND_COUNT: &str = "the server was restored from a backup. If this election was already counted before that, cancel it instead: \
 comparing two results can reveal how people voted";
@@ -212,6 +212,8 @@ pub(super) async fn take(client: &Client, context: &Context, args: &StepArgs, st
         if before.as_ref().is_none_or(|shown| shown.election.partner().is_some()) {
             crate::partner::warn_of_few_ballots(&handle, &context.out).await;
         }
+    } else if matches!(step, Step::Close { .. } | Step::PublishResult | Step::Cancel { .. }) {
+        warn_of_unanswered_withdrawal(&handle, &context.out).await;
     }
     if let Some(ShownElection { election, .. }) = before.as_ref().filter(|_| asks) {
         let voters = roll_size(&handle, election).await?;

@@ -1,7 +1,6 @@
 //! `voting elections withdraw`: excludes an option, or somebody on a closed list, from the count after publication.
 
 use voting_client::api::full::WithdrawalRequest;
-use voting_client::voter::option_named;
 use voting_core::election::Phase;
 use voting_core::text::is_same_name;
 use voting_gateway::api::ParsedElection;
@@ -11,10 +10,10 @@ use crate::client::Client;
 use crate::consent::Consent;
 use crate::context::Context;
 use crate::exit::{CliError, Result};
-use crate::mistakes::{corrected, corrected_person};
+use crate::mistakes::{corrected, corrected_person, option_ever_named};
 use crate::naming::{find_listed_option, managed};
 use crate::output::table;
-use crate::requests::{describe_state, note_who_can_agree, warn_of_risks};
+use crate::requests::{describe_state, is_too_late_to_withdraw, note_who_can_agree, warn_of_risks};
 
 /// The option to withdraw, or the request to answer.
 #[derive(Debug, clap::Args)]
@@ -73,7 +72,7 @@ pub(super) async fn run(client: &Client, context: &Context, args: &WithdrawArgs)
         for request in &requests.requests {
             warn_of_risks(request.number, &request.risks, &context.out);
         }
-        let is_too_late = election.show().await.is_ok_and(|shown| shown.election.phase > Phase::Closed);
+        let is_too_late = is_too_late_to_withdraw(&election).await;
         return context.out.result(&requests, || describe(&requests.requests, is_too_late));
     };
     let id = election.id();
@@ -97,27 +96,35 @@ pub(super) async fn run(client: &Client, context: &Context, args: &WithdrawArgs)
         )
     })?;
     warn_of_risks(request.number, &request.risks, &context.out);
+    // Tellers and trustees are not shown the request, so nothing warns them.
+    if shown.phase == Phase::Closed {
+        context
+            .out
+            .warn("voting has closed, so this request lapses as soon as the count finishes: ask any tellers or trustees to wait");
+    }
     note_who_can_agree(id, &context.out);
     Ok(())
 }
 
 /// Finds an option, or else somebody on a closed list. Those are numbered on from the last list.
-/// A name may be the corrected one or the original.
+/// A name may be any that they have had.
 fn find_withdrawn(election: &ParsedElection, at: usize, typed: &str) -> Result<u16> {
     let contest = &election.contests[at];
     let terms = election.full.terms()?;
     let bylaws = terms.bylaws(at);
-    let (renamed, _) = corrected(at, contest, bylaws, &election.full.corrections);
-    if let Some(option) = option_named(&renamed, typed).or_else(|| option_named(contest, typed)) {
+    let corrections = &election.full.corrections;
+    let (renamed, _) = corrected(at, contest, bylaws, corrections);
+    if let Some(option) = option_ever_named(at, contest, corrections, typed) {
         return Ok(option);
     }
     let error = match find_listed_option(&renamed, typed) {
         Err(error) if bylaws.has_closed_lists() => error,
+        Err(error) if terms.question(at).is_motion => return Err(CliError { next: advice_for_motion(election), ..error }),
         outcome => return outcome,
     };
     for (index, person) in bylaws.candidates.iter().enumerate() {
-        let newest = corrected_person(&election.full.corrections, at, index);
-        if is_same_name(&person.name, typed) || newest.is_some_and(|name| is_same_name(name, typed)) {
+        let mut later = (1..=corrections.len()).filter_map(|made| corrected_person(&corrections[..made], at, index));
+        if is_same_name(&person.name, typed) || later.any(|name| is_same_name(name, typed)) {
             return Ok((contest.options.len() + index) as u16);
         }
     }
@@ -126,6 +133,16 @@ fn find_withdrawn(election: &ParsedElection, at: usize, typed: &str) -> Result<u
         next: format!("copy the name from: voting elections show {}", election.id),
         ..error
     })
+}
+
+/// A candidate who stands alone may be put as a motion, whose only options are its two sides.
+fn advice_for_motion(election: &ParsedElection) -> String {
+    let id = election.id;
+    let step = match &election.full.meeting {
+        Some(meeting) => format!("cancel the vote: voting meetings cancel-vote {meeting} {id} --reason TEXT"),
+        None => format!("cancel or replace the election: voting elections cancel {id} --reason TEXT"),
+    };
+    format!("nobody can be withdrawn from a vote for or against. If its candidate no longer stands, {step}")
 }
 
 fn describe(requests: &[WithdrawalRequest], is_too_late: bool) -> String {

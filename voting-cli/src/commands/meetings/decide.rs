@@ -7,7 +7,6 @@ use voting_client::api::{
     RoundStatus,
 };
 use voting_client::naming::is_same_title;
-use voting_client::office::Election;
 use voting_core::election::Phase;
 
 use super::{FloorArg, MeetingArg};
@@ -18,7 +17,7 @@ use crate::documents::TextArgs;
 use crate::exit::{CliError, Result};
 use crate::output::Output;
 use crate::proceedings::{describe_decision, describe_outcome, quote};
-use crate::requests::has_unanswered_withdrawal;
+use crate::requests::confirm_unanswered_withdrawal;
 
 const FIGURES: &str = "Figures, if the hands were counted";
 
@@ -126,7 +125,7 @@ pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
         args.confirm_held_tie(&shown, subject, &context.out)?;
         if let Some(vote) = latest_vote(&shown, subject) {
             let election = meeting.vote(client.parse_id(vote)?).election();
-            args.confirm_withdrawal(&election, &context.out).await?;
+            confirm_unanswered_withdrawal(&election, args.consent, &context.out, "nothing was recorded").await?;
         }
     }
     let decision = meeting.decide(&new).await?;
@@ -207,18 +206,6 @@ impl Args {
         }
         out.warn("the figures are held back, but a casting vote would reveal a tie, which may show how members voted");
         self.consent.confirm(out, "Give it anyway?", "nothing was recorded")
-    }
-
-    /// Asks before a decision ends a vote in which somebody has asked to withdraw a candidate, because it may elect them.
-    async fn confirm_withdrawal(&self, vote: &Election, out: &Output) -> Result<()> {
-        if !has_unanswered_withdrawal(vote).await {
-            return Ok(());
-        }
-        out.warn(format!(
-            "a request to withdraw a candidate is unanswered, so this decision can still elect them: voting elections withdraw {}",
-            vote.id()
-        ));
-        self.consent.confirm(out, "Record it anyway?", "nothing was recorded")
     }
 
     /// Points to the casting vote before tied hands go on record, because only a retraction could make way for it afterwards.

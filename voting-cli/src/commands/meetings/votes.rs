@@ -26,6 +26,7 @@ use crate::new_question::QuestionArgs;
 use crate::output::Output;
 use crate::own_rules::HEADING;
 use crate::question::indented;
+use crate::requests::{confirm_unanswered_withdrawal, warn_of_unanswered_withdrawal};
 use crate::rules::{KeepChoice, RevoteChoice};
 use crate::vote_numbers::ambiguity;
 
@@ -390,12 +391,14 @@ pub(super) async fn close(args: &CloseArgs, context: &Context) -> Result<()> {
 pub(super) async fn announce(args: &AnnounceArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
     let (meeting, handle) = args.which.unambiguous(&client).await?;
+    warn_of_unanswered_withdrawal(&handle.election(), &context.out).await;
     print_verdict(&meeting, &handle.announce_verdict().await?, context).await
 }
 
 pub(super) async fn publish(args: &PublishArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
     let (meeting, vote) = args.which.unambiguous(&client).await?;
+    warn_of_unanswered_withdrawal(&vote.election(), &context.out).await;
     print(&client, &meeting, &vote.publish().await?, context).await
 }
 
@@ -417,6 +420,7 @@ pub(super) async fn by_head(args: &ByHeadArgs, context: &Context) -> Result<()> 
 pub(super) async fn cancel(args: &CancelArgs, context: &Context) -> Result<()> {
     let client = context.client()?;
     let (meeting, vote) = args.which.confirmed(&client, args.consent, &context.out).await?;
+    confirm_unanswered_withdrawal(&vote.election(), args.consent, &context.out, "the vote stays as it is").await?;
     print(&client, &meeting, &args.early.confirmed(vote).cancel_full(&args.reason).await?, context).await
 }
 

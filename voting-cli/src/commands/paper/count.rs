@@ -14,6 +14,7 @@ use crate::lists::read_file;
 use crate::mistakes;
 use crate::naming::{find_listed_option, find_question};
 use crate::output::{fields, join_with_and, pluralize, sanitize};
+use crate::requests::warn_of_unanswered_withdrawal;
 use crate::units::WithUnits;
 
 /// With fewer paper ballots than this, their figures say much about each voter.
@@ -76,13 +77,17 @@ pub(super) async fn run(election: &Election, args: &CountArgs, context: &Context
     let at = find_question(contests, args.question.as_deref())?;
     let units = shown.election.full.units;
     let terms = shown.election.full.terms()?;
-    let (scale, cells) = (units.scale().in_contest(&terms, at), terms.bylaws(at).cells(&contests[at]).into_owned());
+    let scale = units.scale().in_contest(&terms, at);
     let (renamed, bylaws) = mistakes::corrected(at, &contests[at], terms.bylaws(at), &shown.election.full.corrections);
     let corrected = bylaws.cells(&renamed).into_owned();
-    let (contest, at) = (&cells, at as u16); // an election has few contests
+    let mut versions = Vec::new();
+    for (contest, rules) in mistakes::versions(at, &contests[at], terms.bylaws(at), &shown.election.full.corrections) {
+        versions.push(rules.cells(&contest).into_owned());
+    }
+    let at = at as u16; // an election has few contests
     let read = match &args.file {
         Some(path) => from_file(election, at, path, context).await?,
-        None => args.typed(contest, &corrected, scale)?,
+        None => args.typed(&corrected, &versions, scale)?,
     };
     let typed_or = |typed: Option<&str>, read| typed.map_or(Ok(read), |typed| figure(typed, scale));
     let (blank, invalid) = (typed_or(args.blank.as_deref(), read.blank)?, typed_or(args.invalid.as_deref(), read.invalid)?);
@@ -93,6 +98,7 @@ pub(super) async fn run(election: &Election, args: &CountArgs, context: &Context
     if let Some(count) = count {
         warnings(count, &figures, scale).iter().for_each(|warning| out.warn(warning));
     }
+    warn_of_unanswered_withdrawal(election, out).await;
     out.note("Your name and these figures will be published, even if you correct them later.");
     let summary = describe(&corrected, count, &figures, scale);
     let question = format!("{summary}These figures are final once another teller enters the same.\nEnter them?");
@@ -123,8 +129,8 @@ async fn from_file(election: &Election, contest: u16, path: &Path, context: &Con
 }
 
 impl CountArgs {
-    /// Takes each option by its name in `contest`, or else by its `corrected` one.
-    fn typed(&self, contest: &Contest, corrected: &Contest, scale: Scale) -> Result<FiguresModel> {
+    /// Takes each option by its name in any of the `versions` of `contest`, because a paper may have been printed with any.
+    fn typed(&self, contest: &Contest, versions: &[Contest], scale: Scale) -> Result<FiguresModel> {
         let valid = self.valid.as_deref().map(|typed| figure(typed, scale)).transpose()?;
         let (title, form) = (sanitize(&contest.title), contest.method.form());
         if form == BallotForm::Ranking {
@@ -139,7 +145,8 @@ impl CountArgs {
         }
         let mut votes = vec![None; contest.options.len()];
         for (name, number) in &self.votes {
-            let option = find_listed_option(contest, name).or_else(|_| find_listed_option(corrected, name)).map_err(|error| {
+            let named = mistakes::option_in_any(versions, name);
+            let option = named.map_or_else(|| find_listed_option(contest, name), Ok).map_err(|error| {
                 CliError::usage(error.what, format!("{}; enter abstentions and blank ballots with --blank", error.next))
             })?;
             let (option, number) = (usize::from(option), figure(number, scale)?);
@@ -219,9 +226,10 @@ mod tests {
             args: CountArgs,
         }
         let named = |name: &str| Contest::new("Chair", CountMethodId::Plurality, ["Ann", name]);
-        for typed in ["Muller=2", "Müller=2"] {
+        let versions = ["Muller", "Mueller", "Müller"].map(named);
+        for typed in ["Muller=2", "Mueller=2", "Müller=2", "2=2"] {
             let Line { args } = clap::Parser::parse_from(["count", "Board", "--votes", typed]);
-            assert_eq!(args.typed(&named("Muller"), &named("Müller"), Scale::WHOLE).unwrap().votes, Some(vec![0, 2]));
+            assert_eq!(args.typed(&versions[2], &versions, Scale::WHOLE).unwrap().votes, Some(vec![0, 2]));
         }
     }
 

@@ -15,7 +15,7 @@ use super::Args;
 use crate::decision::ABSTAIN;
 use crate::election::Answer;
 use crate::exit::{CliError, Exit, Result};
-use crate::mistakes::corrected_name;
+use crate::mistakes::option_ever_named;
 use crate::naming::{find_option, options_in_order};
 
 /// What follows a name to say yes, to say no, and to strike it out.
@@ -110,14 +110,8 @@ pub(super) fn single_answer(args: &Args) -> Option<(Answer, Vec<String>)> {
 
 /// Replaces the corrected names in a choice, a rank or a score by those that the ballot of question `at` is bound to.
 fn in_original_words(typed: &str, at: usize, contest: &Contest, corrections: &[CorrectionModel]) -> String {
-    let mut corrected = contest.clone();
-    for (index, option) in corrected.options.iter_mut().enumerate() {
-        if let Some(name) = corrected_name(corrections, at, index) {
-            name.clone_into(&mut option.name);
-        }
-    }
     let original = |name: &str| {
-        let index = option_named(contest, name).or_else(|| option_named(&corrected, name))?;
+        let index = option_ever_named(at, contest, corrections, name)?;
         contest.options.get(usize::from(index)).map(|option| option.name.clone())
     };
     let part = |part: &str| original(part.trim()).unwrap_or_else(|| part.to_owned());
