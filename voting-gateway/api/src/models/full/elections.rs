@@ -231,7 +231,8 @@ with_views! {
         /// The id of the draft that is to replace this election. Only for those who run both.
         #[serde(skip_serializing_if = "Option::is_none")]
         added pub replacement_draft: Option<String>,
-        /// How the draft of a replacement or a run-off differs from the earlier election. Only for those who run it.
+        /// How the draft of a replacement or a run-off differs from the earlier election, and what else to check in a draft. Only for
+        /// those who run it.
         #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         added pub differences: Vec<VoteDifference>,

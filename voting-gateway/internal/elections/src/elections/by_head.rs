@@ -1,5 +1,6 @@
 //! Gives every voter one vote in a charter, unless its rules say otherwise.
 
+use voting_core::count::QuorumOf;
 use voting_core::count::bylaws::{Base, Condition, Unit};
 use voting_core::election::{Charter, Question};
 
@@ -11,14 +12,19 @@ pub fn by_head(Charter { definition, terms }: Charter) -> Charter {
 }
 
 /// Returns the title of a question whose rules need its votes by weight: a condition says so, or asks for a fixed number of votes,
-/// which would become one of heads.
+/// or its quorum is one of weight. Those would count heads too.
 pub fn condition_by_weight(Charter { definition, terms }: &Charter) -> Option<&str> {
     let needs_weights = |at: usize, condition: &Condition| {
         let is_fixed = matches!(condition.base(), None | Some(Base::RootOfEntitled));
         let weighs_votes = condition.measure.needs_ballots() && !condition.counts_heads(terms.question(at).is_by_head);
         weighs_votes && (is_fixed || condition.by == Some(Unit::Weight))
     };
-    let mut contests = definition.contests.iter().enumerate();
-    let found = contests.find(|(at, _)| terms.bylaws(*at).conditions.iter().any(|condition| needs_weights(*at, condition)));
-    found.map(|(_, contest)| contest.title.as_str())
+    for (at, contest) in definition.contests.iter().enumerate() {
+        let has_quorum = contest.thresholds.quorum_percent > 0;
+        let weighs_turnout = has_quorum && contest.thresholds.quorum_of() == QuorumOf::Weight && !terms.question(at).is_by_head;
+        if weighs_turnout || terms.bylaws(at).conditions.iter().any(|condition| needs_weights(at, condition)) {
+            return Some(&contest.title);
+        }
+    }
+    None
 }

@@ -12,7 +12,7 @@ use super::afresh::without_withdrawn;
 use super::posts::{for_next_year, with_called_seats};
 use super::quorum::with_intended_quorums;
 use super::{Differences, History, quorums_of_heads};
-use crate::elections::by_head::by_head;
+use crate::elections::by_head::{by_head, condition_by_weight};
 
 fn charter(contests: Vec<Contest>) -> Charter {
     let usual = voting_core::testing::definition(1, &["Ada"]);
@@ -116,6 +116,13 @@ fn next_year_counts_by_weight_again_unless_the_organiser_edited_the_vote() {
 fn with_quorum(quorum_percent: u8, of: QuorumOf) -> Charter {
     let thresholds = Thresholds { quorum_percent, ..Thresholds::default() }.with_quorum_of(of);
     charter(vec![Contest { thresholds, ..post("Chair", 1, &["Ada", "Bob"]) }])
+}
+
+#[test]
+fn a_quorum_of_weight_keeps_the_chair_from_counting_by_head() {
+    assert_eq!(condition_by_weight(&with_quorum(60, QuorumOf::Weight)), Some("Chair"));
+    assert_eq!(condition_by_weight(&with_quorum(60, QuorumOf::Voters)), None);
+    assert_eq!(condition_by_weight(&with_quorum(0, QuorumOf::Weight)), None);
 }
 
 #[test]
