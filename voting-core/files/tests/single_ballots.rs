@@ -473,3 +473,67 @@ fn later_choices_that_plurality_leaves_unread_are_named() {
     assert_has(&plain("", "Rank 1,Rank 2|Ada,Bob|Ada,|Bob,Ada").unwrap().1, note);
     assert!(!plain("", "Rank 1,Rank 2|Ada,|Ada,|Bob,").unwrap().1.contains(note));
 }
+
+#[test]
+fn parties_options_and_ordinary_people_get_no_note() {
+    for text in [
+        "Option,Votes|Pizza,12|Thai curry,8|Fish and chips,5",
+        "Option,Votes|Dont change anything,12|New logo,8",
+        "Parti;Voix|Renaissance;120|Parti socialiste;80|La France insoumise;50",
+        "Party,Votes|Labour,450|Official Unionist,50|Green,100",
+        "Candidate,Votes|DAVON LEE,50|BOB MOOR,45",
+        "Candidate,Votes|Ada Lark,20|Dirk vander Meer,2",
+        "Candidate,Votes|Ada (D),50|Bob (D),45|Cyd (R),60|Dan (R),30",
+        "Candidate,Votes|Ada Lark,4|Bob Moor,7|Cyd Fox,6|Dan Roth,13|Eve Kim,9",
+    ] {
+        assert_eq!(plain("", text).unwrap().1, "", "{text}");
+    }
+}
+
+#[test]
+fn a_row_that_may_be_a_name_or_repeat_other_votes_gets_a_note() {
+    for (text, name) in [
+        ("Partei,Stimmen|Rot,500|Davon Briefwahl,320|Blau,300", "Davon Briefwahl"),
+        ("Party,Votes|Red,500|Blue,300|Want of Official Mark,3", "Want of Official Mark"),
+        ("Candidate,Votes|Ada Lark,50|Bob Moor,45|Carried Forward,95|Cyd Fox,20", "Carried Forward"),
+    ] {
+        assert_has(&plain("", text).unwrap().1, &format!("`{name}` is counted as a name"));
+    }
+}
+
+#[test]
+fn ages_and_grades_are_no_separate_votes() {
+    assert_eq!(plain("", "Candidate,Votes,Age|Ada,50,41|Bob,45,41|Cyd,20,52|Dan,9,52").unwrap().0, "Ada");
+    let (elected, notes) = plain("", "Candidate,Votes,Grade|Ada,50,11|Bob,45,12|Cyd,20,11|Dan,9,12").unwrap();
+    assert_eq!(elected, "Ada");
+    assert_has(&notes, "if `Grade` tells separate votes apart");
+    assert_has(&plain("", "year,candidate,votes|2022,Ada,50|2026,Bob,45|2022,Cyd,20|2026,Dan,9").unwrap_err(), "`year` has both");
+}
+
+#[test]
+fn a_list_may_be_named_after_its_leader() {
+    let rules = "method = 'dhondt'\nseats = 2\n[lists]\norder = 'votes'";
+    let (elected, notes) = plain(rules, "List,Candidate,Votes|Lark,Lark,300|Lark,Moor,20|Blue,Eve,90|Blue,Dan,280").unwrap();
+    assert_eq!(elected, "Dan; Lark");
+    assert_has(&notes, "`Lark` is counted as a person on the list of that name");
+}
+
+#[test]
+fn a_tally_is_told_from_the_blank_ballot_of_a_candidate() {
+    let (elected, notes) = plain("", "Name,Member no,Vote|Ada,101,Ada|Cal,103,Ada|Bob,102,|Dov,104,Bob").unwrap();
+    assert_eq!(elected, "Ada");
+    assert_has(&notes, "line 4: `Bob` with `102` looks like a total");
+    for tally in ["Ada,1 vote|Bob,2 votes", "Ada,33.3%|Bob,66.7%"] {
+        assert_has(&plain("", &format!("Voter,Vote|Ann,Ada|Ben,Bob|Cal,Bob|,|{tally}")).unwrap_err(), "looks like a total");
+    }
+}
+
+#[test]
+fn places_on_a_list_are_no_separate_votes() {
+    for (heading, is_noted) in [("Order", false), ("Lfd. Nr.", false), ("Volgnummer", false), ("Grade", true)] {
+        let text = format!("List,{heading},Candidate,Votes|Red,1,Ada,50|Red,2,Bob,40|Blue,1,Cyd,60|Blue,2,Dan,6");
+        let (elected, notes) = plain("method = 'dhondt'\nseats = 3", &text).unwrap();
+        assert_eq!(elected, "Ada; Bob; Cyd");
+        assert_eq!(notes.contains("tells separate votes apart"), is_noted, "{notes}");
+    }
+}

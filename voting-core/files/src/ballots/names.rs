@@ -212,7 +212,7 @@ impl Names {
         });
         let mut notes: Vec<Note> = alike.take(MAX_NOTES).collect();
         for DisplayName { name, .. } in display_names.iter().filter(|display| is_garbled(&display.name)).take(MAX_NOTES) {
-            notes.push(Note(format!("`{name}` looks garbled, and is counted as a name of its own; write it like the others")));
+            notes.push(Note(format!("`{name}` looks garbled, and is counted as a name of its own; correct its spelling")));
         }
         let plain: Vec<String> = keys.iter().map(|((key, _), _)| without_accents(key)).collect();
         for (at, ((one, says), first)) in keys.iter().enumerate() {

@@ -7,6 +7,7 @@ use std::collections::HashMap;
 
 use voting_count::MAX_OPTIONS;
 
+use super::account::Account;
 use super::contests::{Contests, is_a_place, names_a_contest};
 use super::people::headings::{
     MAX_COLUMNS, describes_a_person, is_a_row_detail, names_a_list, names_a_station, names_part_of_a_name,
@@ -16,15 +17,17 @@ use super::vocabulary::folded;
 use crate::ballots::answers::side;
 use crate::ballots::words::has_word;
 use crate::ballots::{Advice, ReadError, Reason, Setting};
+use crate::blt::clip;
 
 /// Most characters by which groups and places are told apart.
 const MAX_CHARACTERS: usize = 200;
+/// Most digits of a number that is no year.
+const MAX_SMALL_DIGITS: usize = 2;
 /// Words in the heading of a column that sorts the candidates of one contest.
-const TRAITS: &str =
-    "suffix gender sex geschlecht sexe sexo affiliation incumbent result outcome winner gewählt ergebnis élu résultat";
+const TRAITS: &str = "suffix age alter âge edad gender sex geschlecht sexe sexo affiliation incumbent result outcome winner gewählt ergebnis élu résultat";
 
-/// Words in the heading of a column whose numbers say how well somebody did.
-const GAINS: &str = "seats sitze mandate sièges escaños place rank";
+/// Words in the heading of a column whose numbers say how well somebody did, or where they stand on a list.
+const STANDINGS: &str = "seats sitze mandate sièges escaños place rank order reihenfolge lfd volgnummer";
 
 /// Cuts a cell short. It may stand for all the rows below it, and each of them copies it.
 pub(super) fn shortened(cell: &str) -> String {
@@ -48,7 +51,7 @@ pub(super) struct Groups {
 }
 
 impl Groups {
-    /// Returns those of words and of numbers for each column that is not `taken`, unless its heading says what it has.
+    /// Returns the groups by words and the groups by numbers of each column that is not `taken`, unless its heading says what it has.
     pub(super) fn of(headings: &[&str], taken: &[usize]) -> Vec<Self> {
         let mut all = Vec::new();
         for (column, heading) in headings.iter().enumerate().take(MAX_COLUMNS) {
@@ -57,7 +60,7 @@ impl Groups {
             let is_a_detail = is_a_row_detail(heading) || folded(heading).split(' ').any(is_a_trait);
             if !taken.contains(&column) && !is_known && !is_a_detail {
                 all.push(Self { column, ..Self::default() });
-                let is_a_figure = names_votes(heading) || heading.contains('%') || has_word(&folded(heading), GAINS);
+                let is_a_figure = names_votes(heading) || heading.contains('%') || has_word(&folded(heading), STANDINGS);
                 if !is_a_figure && !describes_a_person(heading) {
                     all.push(Self { column, are_numbered: true, ..Self::default() });
                 }
@@ -111,13 +114,27 @@ impl Groups {
         self.rival_in.len() > 1 && are_contests && in_one > in_several
     }
 
-    /// Returns the error for the column, if its groups look like contests.
-    pub(super) fn refusal(&self, heading: &str) -> Option<ReadError> {
+    /// Whether small numbers are scattered over the rows, as school grades and places on a list are.
+    fn may_describe_people(&self) -> bool {
+        let is_small = |group: &String| group.chars().count() <= MAX_SMALL_DIGITS;
+        self.are_numbered && self.runs > self.rival_in.len() && self.rival_in.keys().all(is_small)
+    }
+
+    /// Refuses the column if its groups look like contests, or notes it if they may just as well describe the people.
+    pub(super) fn check(&self, heading: &str, account: &mut Account) -> Result<(), ReadError> {
         if !self.are_contests() {
-            return None;
+            return Ok(());
+        }
+        if self.may_describe_people() {
+            let heading = clip(heading);
+            account.remark(format!(
+                "all rows are counted as one contest; if `{heading}` tells separate votes apart, give each a file"
+            ));
+            return Ok(());
         }
         let consequence = "with different candidates; give separate votes a file each, or confirm that this is one vote";
-        self.first_two.error(heading, consequence, Reason::Ambiguous(Setting::Candidates), Advice::NameCandidates)
+        let refusal = self.first_two.error(heading, consequence, Reason::Ambiguous(Setting::Candidates), Advice::NameCandidates);
+        refusal.map_or(Ok(()), Err)
     }
 }
 

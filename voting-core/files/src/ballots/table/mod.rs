@@ -17,6 +17,7 @@ mod lines;
 mod marks;
 mod named;
 mod notes;
+mod odd_rows;
 #[cfg_attr(not(feature = "reports"), allow(dead_code, reason = "rules need only its headings"))]
 pub(crate) mod people;
 mod plan;

@@ -197,7 +197,7 @@ impl<'a> Columns<'a> {
             for (row, votes) in rows {
                 groups.add(row.cell(groups.column), row.line(), &self.name(*row), row.cell(self.list), *votes);
             }
-            if let Some(refusal) = groups.refusal(headings[groups.column]) {
+            if let Err(refusal) = groups.check(headings[groups.column], account) {
                 account.demand_use(groups.column, refusal);
             }
         }
@@ -285,27 +285,31 @@ impl<'a> Columns<'a> {
         let mut names = Names::new(&[])?;
         let mut lists = Names::new(&[])?;
         let mut places = Vec::new();
-        let mut with_others = HashSet::new();
-        for (row, _) in rows {
-            let list = folded(row.cell(self.list));
-            if folded(&self.name(*row)) != list {
-                with_others.insert(list);
-            }
-        }
+        let mut own_row = None;
+        let with_own_row = self.lists_with_own_row(rows);
         for (row, count) in rows {
             let name = self.name(*row);
             let list = row.cell(self.list);
-            // Somebody who stands alone may have a list of their own name.
             let text = folded(&name);
-            let is_the_list = LIST_ALONE.contains(&text.as_str()) || (text == folded(list) && with_others.contains(&text));
+            let is_own_row = with_own_row.contains(&text) && text == folded(list);
+            // A single list may well be named after its leader.
+            let is_the_list = LIST_ALONE.contains(&text.as_str()) || (is_own_row && with_own_row.len() > 1);
             if (is_the_list || speaks_of_ballots(&name)) && !is_pool(&name) && !account.is_listed(&name) {
                 let what = format!("`{}` would be counted as a person", clip(&name));
                 let advice = "give one total for each list, or rename it if it is a person";
                 return Err(ReadError::new(Reason::Wrong, what, advice).at(row.line()));
             }
+            if is_own_row && !account.is_listed(&name) {
+                own_row.get_or_insert_with(|| clip(&name));
+            }
             let name = names.place(&name, row.line(), *count)?.unwrap_or(0);
             let list = lists.place(list, row.line(), *count)?.unwrap_or(0);
             places.push((usize::from(name), usize::from(list)));
+        }
+        if let Some(name) = own_row {
+            account.remark(format!(
+                "`{name}` is counted as a person on the list of that name; if it is no person, give one total for each list"
+            ));
         }
         let names = names.finish();
         let lists = lists.finish();
@@ -319,6 +323,22 @@ impl<'a> Columns<'a> {
         notes.extend(lists.notes);
         let others: Vec<usize> = (0..self.head.len()).filter(|at| *at != votes && !names_votes(self.head.cell(*at))).collect();
         roster.finish(self.head, &others, account)
+    }
+
+    /// Returns the lists, folded, that have their own name among those of other people. Somebody who stands alone is no such case.
+    fn lists_with_own_row(&self, rows: &[(Row<'a>, u64)]) -> HashSet<String> {
+        let mut with_own = HashSet::new();
+        let mut with_others = HashSet::new();
+        for (row, _) in rows {
+            let list = folded(row.cell(self.list));
+            if folded(&self.name(*row)) == list {
+                with_own.insert(list);
+            } else {
+                with_others.insert(list);
+            }
+        }
+        with_own.retain(|list| with_others.contains(list));
+        with_own
     }
 
     fn name(&self, row: Row<'_>) -> String {

@@ -395,7 +395,10 @@ pub(super) fn check(
         }
         if may_have_offices {
             by_table.add(&repeats.columns[0].latest, row.line, name, name, votes);
-            if let Some((person, remark)) = name.strip_suffix(')').and_then(|name| name.rsplit_once('(')) {
+            if let Some((person, remark)) = name.strip_suffix(')').and_then(|name| name.rsplit_once('('))
+                // An abbreviation is usually a party.
+                && remark.contains(char::is_lowercase)
+            {
                 by_remark.add(remark, row.line, person, person, votes);
             }
         }
@@ -405,8 +408,8 @@ pub(super) fn check(
     if are_single_ballots {
         return Ok(());
     }
-    if let Some(refusal) = groups.iter().find_map(|groups| groups.refusal(headings[groups.column])) {
-        return Err(refusal);
+    for groups in &groups {
+        groups.check(headings[groups.column], account)?;
     }
     if by_table.are_contests() {
         let what = "the tables have different candidates; if they are separate votes, give each a file of its own";
@@ -417,7 +420,7 @@ pub(super) fn check(
         account.remark(what.to_owned());
     }
     if by_remark.are_contests() {
-        account.remark("all names stand against each other; if the words in brackets are offices, give each a file".to_owned());
+        account.remark("all rows are counted as one contest; if the words in brackets are offices, give each a file".to_owned());
     }
     repeats.settle(account)
 }

@@ -38,7 +38,7 @@ pub(super) fn check(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOption
     }
     let mut on_no_list = Vec::new();
     let mut given_names = HashMap::new();
-    let mut subtotals = Subtotals::new(person.is_some(), !options.candidates.is_empty());
+    let mut subtotals = Subtotals::new(person.is_some(), !options.candidates.is_empty()).under(headings[column]);
     sheet.rows(&mut |row| {
         if row.line <= plan.head_line || plan.is_repeated_in(row) {
             return Ok(true);

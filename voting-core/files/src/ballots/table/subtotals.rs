@@ -3,21 +3,20 @@
 //! Counting one elects "Total Red", and skipping a person called Wähler loses their seat. So a row is decided only where its label and
 //! its number agree. Otherwise the table is refused until the user lists the candidates.
 
-use std::collections::{BTreeMap, HashMap, HashSet};
+use std::collections::{BTreeMap, HashMap};
 
 use indexmap::IndexSet;
-use voting_count::{MAX_OPTIONS, Role};
+use voting_count::MAX_OPTIONS;
 
 use super::account::Account;
-use super::states::OBJECTIONS;
+use super::odd_rows::{OddNames, Runs, is_a_part};
+use super::people::names_a_person;
 use super::vocabulary::{
     VOTES, describes_the_vote, folded, is_figure_or_answer, is_remainder, is_sum_word, is_summary_label, may_be_a_name, says_absent,
 };
 use crate::ballots::answers::{Side, side};
 use crate::ballots::irregular::is_pool;
-use crate::ballots::words::{
-    Answer, answer, has_word, non_vote, speaks_of_ballots, speaks_of_papers, speaks_of_spoiling, without_ballots,
-};
+use crate::ballots::words::{Answer, answer, non_vote, speaks_of_ballots, speaks_of_papers, speaks_of_spoiling, without_ballots};
 use crate::ballots::{Advice, ReadError, Reason, Setting};
 use crate::blt::clip;
 
@@ -64,12 +63,6 @@ const STATISTICS: [&str; 40] = [
     "validi",
     "geldige",
 ];
-/// Words that are more likely in the label of a figure than in a name.
-const FIGURE_WORDS: &str = "members membership attending attendance entitled eligible roll cast seats vacancies needed required unmarked official unsigned uncertainty mitglieder";
-/// The longer words that a person's name has in lower case.
-const PARTICLES: &str = "della delle degli dalla bint binti";
-/// How the label of a part of another row begins.
-const PARTS: [&str; 8] = ["of which ", "thereof ", "davon ", "darunter ", "dont ", "de los cuales ", "di cui ", "waarvan "];
 /// Labels for the number of people who have cast a ballot.
 const TURNOUT: [&str; 6] = ["turnout", "ballots cast", "ballots returned", "votants", "votantes", "votanti"];
 /// What stands in place of a list beside somebody who has none.
@@ -93,12 +86,10 @@ const MAX_UNLISTED_SUMS: usize = 5;
 /// Most labels whose votes are added up, and most rows that may be subtotals.
 pub(super) const MAX_LABELS: usize = 50_000;
 /// Most doubtful rows that get a note each.
-const MAX_NOTES: usize = 5;
+pub(super) const MAX_NOTES: usize = 5;
 /// Fewest other names, and fewest votes, for which a name is unlikely to equal all the others by chance.
 const MIN_UNLIKELY_NAMES: usize = 3;
 const MIN_UNLIKELY_VOTES: u64 = 100;
-/// With fewer votes, a row too often equals some of those above it by chance.
-const MIN_NOTED_VOTES: u64 = 10;
 /// What settles a person's row where the candidates are the lists.
 const ONE_TOTAL_EACH: &str = "delete the row if it is a total, or else give one total for each list";
 
@@ -123,20 +114,6 @@ fn subject(label: &str) -> Option<String> {
 /// Whether a label is one such as `Others` or `Other votes`.
 fn stands_for_others(label: &str) -> bool {
     is_remainder(label) || is_remainder(&without_ballots(label))
-}
-
-/// Whether a label says that its votes are among those of another row, as `of which postal` does.
-fn is_a_part(label: &str) -> bool {
-    let text = folded(label) + " ";
-    // `Davon` is also a given name.
-    let is_a_name = label.starts_with("Davon ");
-    !is_a_name && PARTS.iter().any(|start| text.starts_with(start))
-}
-
-/// Whether a label has words in lower case, as `Want of a stamp` has and `Ada van der Berg` has not.
-fn is_a_phrase(label: &str) -> bool {
-    let is_common = |word: &str| word.chars().count() > 3 && word.chars().all(char::is_lowercase) && !has_word(word, PARTICLES);
-    label.split(' ').skip(1).any(is_common)
 }
 
 fn name_or_figure(label: &str) -> String {
@@ -211,13 +188,9 @@ pub(super) struct Subtotals {
     pooled: Option<(u64, String)>,
     /// Notes on the rows that are left out, although they may be ballots.
     left_out: Vec<String>,
-    /// The last line of the names that follow each other from the top, without an empty line, a total or blank ballots between them.
-    end_of_names: u64,
-    /// Whether a candidate so far has what looks like a person's name, and whether one has a phrase, as the options of a poll do.
-    has_names: bool,
-    has_phrases: bool,
-    /// The line and label of the first rows that may be figures, by their words or because they stand below those names.
-    odd_names: Vec<(u64, String)>,
+    /// Whether the heading says that the names are people's.
+    are_people: bool,
+    odd_names: OddNames,
 }
 
 /// The ordinary rows of one list.
@@ -263,32 +236,6 @@ struct Suspect {
     block_rows: u64,
 }
 
-/// Finds the rows that equal the sum of those directly above them, as `Carried forward` and the total of an alliance do.
-#[derive(Default)]
-struct Runs {
-    votes: u64,
-    latest: u64,
-    /// The votes above each row.
-    starts: HashSet<u64>,
-    /// The line and name of the first such rows.
-    sums: Vec<(u64, String)>,
-}
-
-impl Runs {
-    fn add(&mut self, entry: &Entry<'_>, may_be_sum: bool) {
-        let start = self.votes.checked_sub(entry.votes);
-        let is_a_sum = entry.votes > self.latest && start.is_some_and(|start| self.starts.contains(&start));
-        if is_a_sum && may_be_sum && entry.votes >= MIN_NOTED_VOTES && self.sums.len() <= MAX_NOTES {
-            self.sums.push((entry.line, entry.name.to_owned()));
-        }
-        if self.starts.len() < MAX_LABELS {
-            self.starts.insert(self.votes);
-        }
-        self.latest = entry.votes;
-        self.votes = self.votes.saturating_add(entry.votes);
-    }
-}
-
 impl List {
     /// Adds a row. `may_be_sum` is false if its name rules that out. `all` includes the blank and spoilt ballots above it.
     fn add(&mut self, entry: &Entry<'_>, may_be_sum: bool, is_new: bool, all: u64) {
@@ -328,6 +275,12 @@ impl List {
 impl Subtotals {
     pub(super) fn new(counts_lists: bool, has_listed: bool) -> Self {
         Self { counts_lists, has_listed, ..Self::default() }
+    }
+
+    /// Takes into account what the heading above the names says.
+    pub(super) fn under(self, heading: &str) -> Self {
+        let may_be_things = matches!(folded(heading).as_str(), "option" | "name" | "names" | "nom" | "nombre");
+        Self { are_people: names_a_person(heading) && !may_be_things, ..self }
     }
 
     pub(super) fn add(&mut self, entry: &Entry<'_>, account: &mut Account) -> Result<(), ReadError> {
@@ -442,25 +395,15 @@ impl Subtotals {
         }
     }
 
-    /// Records a row that may be no candidate's. No list has all the words for figures, but they tend to stand apart.
+    /// Records a row that may be no candidate's.
     fn check_is_a_name(&mut self, entry: &Entry<'_>) {
-        let is_apart = self.end_of_names > 0 && entry.line > self.end_of_names + 1;
-        if !is_apart {
-            self.end_of_names = entry.line;
-        }
+        self.odd_names.pass(entry.line);
         let name = entry.name;
         if entry.votes == 0 || side(name).is_some() || is_pool(name) || stands_for_others(name) {
             return;
         }
-        let text = folded(name);
-        let is_phrase = is_a_phrase(name) && Role::of_names([name]) == [Role::Person];
-        self.has_phrases |= is_phrase && !self.has_names;
-        self.has_names |= !is_phrase;
-        let has_odd_words = (is_phrase && !self.has_phrases) || has_word(&text, FIGURE_WORDS) || has_word(&text, OBJECTIONS);
-        // Where the first cell has a party or a place, an empty line may only separate those.
-        let is_odd = (is_apart && entry.other.is_empty()) || has_odd_words;
-        if is_odd && entry.list.is_empty() && self.odd_names.len() <= MAX_NOTES && !self.by_label.contains_key(&text) {
-            self.odd_names.push((entry.line, clip(name)));
+        if !self.by_label.contains_key(&folded(name)) {
+            self.odd_names.check(entry, self.are_people);
         }
     }
 
@@ -479,7 +422,7 @@ impl Subtotals {
             if is_on_list {
                 self.by_list.entry(folded(entry.list)).or_default().add(entry, may_be_sum, is_new, self.all);
             } else {
-                self.runs.add(entry, may_be_sum && is_new);
+                self.runs.add(entry, may_be_sum && is_new, self.are_people);
             }
         }
         self.all = self.all.saturating_add(entry.votes);
@@ -588,7 +531,7 @@ impl Subtotals {
         if let Some((line, label)) = self.figures.iter().find(|(_, label)| !is_a_motion || side_of(label).is_none()) {
             return Err(self.refusal(*line, name_or_figure(label)));
         }
-        for (line, name) in &self.odd_names {
+        for (line, name) in &self.odd_names.found {
             doubts.push(format!(
                 "line {line}: `{name}` is counted as a name; if it is a figure about the whole vote, or somebody who no longer stands, \
                  delete the row"

@@ -92,8 +92,11 @@ impl<'a> Roster<'a> {
     /// A name that every list has may stand for the votes for the list alone.
     fn note_on_every_list(&self, account: &mut Account) {
         let lists: HashSet<&str> = self.people.iter().map(|person| person.list.as_str()).collect();
-        for person in &self.people {
-            let namesakes = self.by_name.get(&person.name).map_or(&[][..], Vec::as_slice);
+        for (at, person) in self.people.iter().enumerate() {
+            // Each name is checked once, however many people have it.
+            let Some(namesakes) = self.by_name.get(&person.name).filter(|namesakes| namesakes.first() == Some(&at)) else {
+                continue;
+            };
             let own: HashSet<&str> = namesakes.iter().map(|at| self.people[*at].list.as_str()).collect();
             if lists.len() > 1 && own == lists {
                 let name = clip(&person.name);

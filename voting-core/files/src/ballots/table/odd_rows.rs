@@ -1,0 +1,108 @@
+//! Notices the rows of a table of totals that may be no candidate's, although no known label says so.
+//!
+//! No list has all the words for figures. But such rows tend to stand apart, to read like a phrase, or to equal those above them.
+
+use std::collections::HashSet;
+
+use voting_count::Role;
+
+use super::states::OBJECTIONS;
+use super::subtotals::{Entry, MAX_LABELS, MAX_NOTES};
+use super::vocabulary::folded;
+use crate::ballots::words::has_word;
+use crate::blt::clip;
+
+/// Words that are more likely in the label of a figure than in a name.
+const FIGURE_WORDS: &str = "members membership attending attendance entitled eligible roll cast seats vacancies needed required \
+                            unmarked unsigned uncertainty mitglieder";
+/// The longer words that a person's name has in lower case.
+const PARTICLES: &str = "della delle degli dalla bint binti vander vanden";
+/// How the label of a part of another row begins.
+const PARTS: [&str; 6] = ["of which ", "thereof ", "darunter ", "de los cuales ", "di cui ", "waarvan "];
+/// The same, but with a capital these may also begin a name or an answer.
+const PARTS_OR_NAMES: [&str; 2] = ["davon ", "dont "];
+/// With fewer votes, a row too often equals some of those above it by chance.
+const MIN_NOTED_VOTES: u64 = 10;
+
+/// Whether a label says that its votes are among those of another row, as `of which postal` does.
+pub(super) fn is_a_part(label: &str) -> bool {
+    let text = folded(label) + " ";
+    PARTS.iter().any(|start| text.starts_with(start)) || (may_be_a_part(&text) && !label.starts_with(char::is_uppercase))
+}
+
+fn may_be_a_part(text: &str) -> bool {
+    PARTS_OR_NAMES.iter().any(|start| text.starts_with(start))
+}
+
+/// Whether a label has words in lower case, as `Want of a stamp` has and `Ada van der Berg` has not.
+fn is_a_phrase(label: &str) -> bool {
+    let is_common = |word: &str| word.chars().count() > 3 && word.chars().all(char::is_lowercase) && !has_word(word, PARTICLES);
+    label.split(' ').skip(1).any(is_common)
+}
+
+fn is_a_full_name(label: &str) -> bool {
+    label.contains(' ') && label.split(' ').all(|word| word.starts_with(char::is_uppercase))
+}
+
+/// Finds the rows that may be figures, by their words or because they stand below the names.
+#[derive(Default)]
+pub(super) struct OddNames {
+    /// The last line of the names that follow each other from the top, without an empty line, a total or blank ballots between them.
+    end_of_names: u64,
+    /// Whether the first candidate has a phrase, as the options of a poll do.
+    begins_with_phrase: Option<bool>,
+    /// The line and label of the first such rows.
+    pub(super) found: Vec<(u64, String)>,
+}
+
+impl OddNames {
+    /// Records that a row has a name, even one that cannot be odd.
+    pub(super) fn pass(&mut self, line: u64) {
+        if self.end_of_names == 0 || line <= self.end_of_names + 1 {
+            self.end_of_names = line;
+        }
+    }
+
+    /// Checks the first row of a name, once it has been passed. Only among people is a phrase odd: parties and options often are one.
+    pub(super) fn check(&mut self, entry: &Entry<'_>, are_people: bool) {
+        let is_first = self.begins_with_phrase.is_none();
+        let is_phrase = are_people && is_a_phrase(entry.name) && Role::of_names([entry.name]) == [Role::Person];
+        let is_a_poll = *self.begins_with_phrase.get_or_insert(is_phrase);
+        let text = folded(entry.name);
+        let has_odd_words = has_word(&text, FIGURE_WORDS) || has_word(&text, OBJECTIONS) || text.contains("official mark");
+        // Where the first cell has a party or a place, an empty line may only separate those.
+        let is_apart = entry.line > self.end_of_names && entry.other.is_empty();
+        let is_odd = is_apart || has_odd_words || (is_phrase && !is_a_poll) || (may_be_a_part(&text) && !is_first);
+        if is_odd && entry.list.is_empty() && self.found.len() <= MAX_NOTES {
+            self.found.push((entry.line, clip(entry.name)));
+        }
+    }
+}
+
+/// Finds the rows that equal the sum of those directly above them, as `Carried forward` and the total of an alliance do.
+#[derive(Default)]
+pub(super) struct Runs {
+    votes: u64,
+    latest: u64,
+    /// The votes above each row.
+    starts: HashSet<u64>,
+    /// The line and name of the first such rows.
+    pub(super) sums: Vec<(u64, String)>,
+}
+
+impl Runs {
+    pub(super) fn add(&mut self, entry: &Entry<'_>, may_be_sum: bool, are_people: bool) {
+        let start = self.votes.checked_sub(entry.votes);
+        let is_a_sum = entry.votes > self.latest && start.is_some_and(|start| self.starts.contains(&start));
+        // Among many people, somebody is bound to equal a few of the others.
+        let is_chance = are_people && is_a_full_name(entry.name) && entry.votes < self.votes;
+        if is_a_sum && may_be_sum && !is_chance && entry.votes >= MIN_NOTED_VOTES && self.sums.len() <= MAX_NOTES {
+            self.sums.push((entry.line, entry.name.to_owned()));
+        }
+        if self.starts.len() < MAX_LABELS {
+            self.starts.insert(self.votes);
+        }
+        self.latest = entry.votes;
+        self.votes = self.votes.saturating_add(entry.votes);
+    }
+}
