@@ -62,7 +62,7 @@ fn doubtful(facts: &Facts<'_>, column: &Column) -> Option<Finding> {
 fn mixed(facts: &Facts<'_>, column: &Column) -> Option<Finding> {
     let cells = facts.people().map(|(_, row)| row.get(Field::Weight)).filter(|cell| !cell.is_empty());
     let percent = cells.clone().find(|cell| cell.ends_with('%'))?;
-    let bare = cells.clone().find(|cell| !cell.ends_with('%'))?;
+    let bare = cells.clone().find(|cell| !cell.ends_with('%') && *cell != "0")?;
     Some(Finding::new(Kind::WeightsMixed, &column.name).with(format!("{percent}, {bare}")))
 }
 
