@@ -24,7 +24,8 @@ const MAX_CHARACTERS: usize = 200;
 /// Most digits of a number that is no year.
 const MAX_SMALL_DIGITS: usize = 2;
 /// Words in the heading of a column that sorts the candidates of one contest.
-const TRAITS: &str = "suffix age alter âge edad gender sex geschlecht sexe sexo affiliation incumbent result outcome winner gewählt ergebnis élu résultat";
+const TRAITS: &str = "suffix age alter âge edad gender sex geschlecht sexe sexo affiliation incumbent result outcome winner \
+    gewählt ergebnis élu résultat";
 
 /// Words in the heading of a column whose numbers say how well somebody did, or where they stand on a list.
 const STANDINGS: &str = "seats sitze mandate sièges escaños place rank order reihenfolge lfd volgnummer";

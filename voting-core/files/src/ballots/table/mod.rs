@@ -11,6 +11,7 @@ mod account;
 mod cells;
 mod contests;
 mod direction;
+mod entry;
 mod groups;
 mod head;
 mod lines;

@@ -6,8 +6,8 @@ use std::collections::HashSet;
 
 use voting_count::Role;
 
+use super::entry::{Entry, MAX_LABELS, MAX_NOTES};
 use super::states::OBJECTIONS;
-use super::subtotals::{Entry, MAX_LABELS, MAX_NOTES};
 use super::vocabulary::folded;
 use crate::ballots::words::has_word;
 use crate::blt::clip;

@@ -21,11 +21,12 @@ use super::super::names::Names;
 use super::super::words::{NonVote, non_vote, speaks_of_ballots};
 use super::account::Account;
 use super::contests::{Contests, names_a_contest};
+use super::entry::Entry;
 use super::groups::Groups;
 use super::plan::find_column;
 use super::repeats::{Kind, Repeats};
 use super::sheet::is_fence;
-use super::subtotals::{Entry, Subtotals, is_summary};
+use super::subtotals::{Subtotals, is_summary};
 use super::totals::{self, VoteColumns, names_votes};
 use super::vocabulary::{folded, may_be_a_name};
 #[cfg(feature = "reports")]

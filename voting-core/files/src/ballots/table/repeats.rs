@@ -10,6 +10,7 @@ use indexmap::IndexSet;
 
 use super::account::Account;
 use super::contests::Contests;
+use super::entry::MAX_LABELS;
 use super::groups::{Groups, shortened};
 use super::people::headings::{
     MAX_COLUMNS, describes_a_person, is_a_row_detail, may_name_a_home, names_a_family, names_a_list, names_a_person, names_a_place,
@@ -17,7 +18,6 @@ use super::people::headings::{
 };
 use super::plan::Plan;
 use super::sheet::Sheet;
-use super::subtotals::MAX_LABELS;
 use super::totals::{self, names_votes};
 use super::vocabulary::{VOTES, folded, is_sum_word, may_be_a_name};
 use crate::ballots::names::key;

@@ -4,10 +4,11 @@ use std::collections::HashMap;
 
 use super::account::Account;
 use super::cells::{Mark, mark};
+use super::entry::{Entry, MAX_LABELS};
 use super::people::{are_parts_of_a_name, check_has_list, names_a_family, names_a_list, names_a_person};
 use super::plan::{Layout, Plan};
 use super::sheet::{Row, Sheet};
-use super::subtotals::{Entry, MAX_LABELS, Subtotals};
+use super::subtotals::Subtotals;
 use super::vocabulary::{Heading, folded, is_figure, names_a_weight, says_absent};
 use super::{repeats, totals};
 use crate::ballots::{ReadError, ReadOptions, Reason};

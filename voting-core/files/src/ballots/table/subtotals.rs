@@ -9,6 +9,7 @@ use indexmap::IndexSet;
 use voting_count::MAX_OPTIONS;
 
 use super::account::Account;
+use super::entry::{Entry, MAX_LABELS, MAX_NOTES};
 use super::odd_rows::{OddNames, Runs, is_a_part};
 use super::people::names_a_person;
 use super::vocabulary::{
@@ -83,10 +84,6 @@ const NO_LIST: [&str; 13] = [
 ];
 /// Most sums that are sought among the rows of unlisted names. Each may include those found before.
 const MAX_UNLISTED_SUMS: usize = 5;
-/// Most labels whose votes are added up, and most rows that may be subtotals.
-pub(super) const MAX_LABELS: usize = 50_000;
-/// Most doubtful rows that get a note each.
-pub(super) const MAX_NOTES: usize = 5;
 /// Fewest other names, and fewest votes, for which a name is unlikely to equal all the others by chance.
 const MIN_UNLIKELY_NAMES: usize = 3;
 const MIN_UNLIKELY_VOTES: u64 = 100;
@@ -130,20 +127,6 @@ fn taken_for_total(line: u64, label: &str) -> String {
          list it among the candidates, or call it `Abstain` to count its ballots as blank",
         clip(label)
     )
-}
-
-/// A row of a table of totals.
-pub(super) struct Entry<'a> {
-    pub(super) line: u64,
-    /// Whom the votes are for. It is empty in a row that names only a list.
-    pub(super) name: &'a str,
-    /// Their list, if they are on one.
-    pub(super) list: &'a str,
-    /// A further cell that may say `Total`, such as that of the polling station.
-    pub(super) other: &'a str,
-    pub(super) votes: u64,
-    /// Whether the row belongs to one voter, whose weight may well equal that of all others.
-    pub(super) has_voter: bool,
 }
 
 /// The rows seen so far.
