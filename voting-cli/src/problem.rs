@@ -17,7 +17,10 @@ const ADVICE: &[(&str, &str)] = &[
     ("access_code_replaced", "if you have no newer link, ask whoever runs the election for it"),
     ("account_full", "see `voting tokens list`, and make room with `voting tokens revoke ID`"),
     ("adjourned", "resume it first: voting meetings open MEETING"),
-    ("alarm_is_final", "tell the organisation that runs the election: they must cancel it, and hold it again"),
+    (
+        "alarm_is_final",
+        "tell the organisation that runs the election: unless the cause can be put right, they must hold it again, and cancel this one if they still have it",
+    ),
     ("already_decided", "if that decision was a mistake, take it back: voting meetings retract MEETING ITEM --reason TEXT"),
     ("already_done", "nothing to do: it has worked, and only the answer was lost"),
     ("already_voted", "nothing to do: the first ballot counts; `voting receipt show` lists what this machine holds"),

@@ -188,7 +188,7 @@ impl GatewayState {
         let organisation = Arc::new(Organisation::new(store()));
         let rulebook = Rulebook::new(store());
         let people = Arc::new(People::new(store()));
-        let proposals = Arc::new(Proposals::new(store(), clock()));
+        let proposals = Arc::new(Proposals::new(revisions.clone(), clock()));
         let members = Arc::new(Members::new(revisions.clone(), clock()));
         let keyring = Arc::new(Keyring::new(store(), secret, ledgers.clone()));
         let rolls =

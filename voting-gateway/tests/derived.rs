@@ -356,7 +356,7 @@ async fn a_replacement_names_who_has_left_a_list_although_two_questions_share_a_
     synod.gateway.stop().await;
 }
 
-fn needing_majority(title: &str) -> Value {
+pub(crate) fn needing_majority(title: &str) -> Value {
     json!({"title": title, "method": "plurality", "majority": "simple", "options": options(&["Ada", "Bob", "Cid"])})
 }
 
@@ -539,6 +539,34 @@ async fn rounds_from_before_and_after_a_restore_stay_linked_to_their_election() 
     let (draft, _) = fill(&synod, &path, &posts[0], &["Bob"]).await;
     record_restore().await;
     assert_eq!(posts_of(&synod, &path).await[0]["under_way"], draft["id"]);
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_round_that_a_restore_may_have_lost_is_not_held_again_without_a_warning() {
+    let synod = Synod::start().await;
+    let record_restore = async || {
+        let draft = synod.gateway.draft(&synod.admin, |_| {}).await;
+        let restore = Act::Restore { copied_at: synod.gateway.network.clock().now(), waited: false, until: None };
+        synod.gateway.act(draft.parse().unwrap(), restore).await;
+    };
+    let warns = |differences: &Value| differences.to_string().contains("its result may still stand");
+    record_restore().await;
+    let election = undecided(&synod, open_ballots(&json!([needing_majority("Chair"), needing_majority("Clerk")]))).await;
+    let for_chair = run_off(&synod, &election, 0).await;
+    assert!(!warns(&for_chair["differences"]), "that restore is older than the election");
+    let for_chair = opened(&synod, &for_chair).await;
+
+    record_restore().await;
+    assert!(warns(&run_off(&synod, &election, 1).await["differences"]));
+    let replaced = replacement(&synod, &for_chair).await;
+    assert!(warns(&replaced["differences"]));
+    let replaced = opened(&synod, &replaced).await;
+    synod.vote(&replaced, [vec![marks(&[1])]]).await;
+    synod.close(&replaced).await;
+    let path = format!("/elections/{}", election.id());
+    let (draft, differences) = fill(&synod, &path, &posts_of(&synod, &path).await[0], &["Bob"]).await;
+    assert!(warns(&differences) && warns(&draft["differences"]));
     synod.gateway.stop().await;
 }
 

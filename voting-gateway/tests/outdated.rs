@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use async_trait::async_trait;
 use serde_json::{Value, json};
-use voting_api::{CheckedData, NewRepresentative, RepairRequest, RollSource, TodayKind};
+use voting_api::{CheckedData, NewReplacement, NewRepresentative, RepairRequest, RollSource, TodayKind};
 use voting_client::office::{Election, MemberImport};
 use voting_client::{Audience, Choice, Client, Draft, Office, Question};
 use voting_core::block::EntryBytes;
@@ -16,8 +16,10 @@ use voting_core::seams::{BallotQueue, Condition, KeyClass, QueueError, Store, St
 use voting_gateway::{Backend, Role};
 use voting_gateway_base::store::faulty::{Fault, FaultyStore};
 
+use crate::derived::needing_majority;
 use crate::minutes::{assert_has, pdf_text};
 use crate::organisers::someone;
+use crate::own_rules::open_ballots;
 use crate::support::backup::{Backup, lose};
 use crate::support::intercepted::{Intercepted, OnSubmit};
 use crate::support::mailing::until;
@@ -88,6 +90,7 @@ struct Club {
     admin: String,
     administrator: Office,
     olga: Office,
+    olgas_token: String,
 }
 
 impl Club {
@@ -98,8 +101,8 @@ impl Club {
     async fn with(change: impl FnOnce(&mut Backend)) -> Self {
         let gateway = Gateway::with_outbox(change).await;
         let admin = gateway.login("admin").await;
-        let olga = gateway.office(someone(&gateway, "olga", Role::Organiser).await);
-        Self { administrator: gateway.office(&admin), olga, admin, gateway }
+        let olgas_token = someone(&gateway, "olga", Role::Organiser).await;
+        Self { administrator: gateway.office(&admin), olga: gateway.office(&olgas_token), olgas_token, admin, gateway }
     }
 
     fn store(&self) -> &dyn Store {
@@ -922,5 +925,108 @@ async fn a_refused_copy_of_a_meeting_leaves_no_draft() {
     let (_, meetings) = club.gateway.get("/meetings", Some(&club.admin)).await;
     let listed = meetings.to_string();
     assert!(listed.contains("Assembly") && !listed.contains("Next year"), "{listed}");
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_declined_request_that_comes_back_is_reported_and_cannot_be_agreed_to() {
+    let club = Club::start().await;
+    let election = club.draft(&[1, 2]).await;
+    election.open().await.unwrap();
+    let second = club.administrator.election(election.id());
+    let declined = election.request_late_voters_full(list(&[7]), "Forgotten").await.unwrap().number;
+    let wanted = election.request_late_voters_full(list(&[8]), "Forgotten").await.unwrap().number;
+    let replica = club.replica(&election).await;
+    second.decline_late_voters(declined).await.unwrap();
+    assert_eq!(club.outdated().await, [""; 0]);
+    replica.take_over(club.store()).await;
+
+    assert_eq!(code(second.agree_to_late_voters(declined).await), "store_outdated");
+    assert_eq!(club.outdated().await, ["requests"]);
+    assert_eq!(club.vote(&club.link(&election, 1).await).await, "none", "no voter is held");
+    second.decline_late_voters(declined).await.unwrap();
+    let requests = CheckedData::new("requests".into(), Some(election.id().to_string()));
+    assert!(club.olga.confirm_checked(&requests).await.unwrap().outdated.is_empty());
+    assert_eq!(code(second.agree_to_late_voters(declined).await), "already_answered");
+    second.agree_to_late_voters(wanted).await.unwrap();
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_old_link_tells_at_once_that_the_roll_of_the_replacement_is_lost() {
+    let club = Club::start().await;
+    let first = club.draft(&[1, 3]).await;
+    first.open().await.unwrap();
+    let old = club.link(&first, 3).await;
+    let (_, new) =
+        club.gateway.post(&format!("/elections/{}/replacement", first.id()), Some(&club.admin), json!({"reason": "A typo"})).await;
+    let id = new["id"].as_str().unwrap();
+    let second = club.olga.election(id.parse().unwrap());
+    second.open().await.unwrap();
+    club.lose_roll(&second).await;
+
+    assert_eq!(club.vote(&old.replace(&first.id().to_string(), id)).await, "store_outdated", "before anybody has looked");
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_roll_that_is_short_of_the_ledgers_total_is_copied_nowhere_until_it_is_repaired() {
+    let club = Club::start().await;
+    let new = open_ballots(&json!([needing_majority("Chair"), needing_majority("Clerk")]));
+    let (_, created) = club.gateway.post("/elections", Some(&club.admin), new).await;
+    let id = created["id"].as_str().unwrap();
+    let election = club.administrator.election(id.parse().unwrap()).with_patience(PATIENCE);
+    election.change_helpers(&["olga@example.com".to_owned()], &[]).await.unwrap();
+    election.enrol_from_file_full(list(&[1, 2, 3])).await.unwrap();
+    election.open().await.unwrap();
+    for (number, name) in [(1, "Ada"), (2, "Bob"), (3, "Cid")] {
+        let voter = club.gateway.client().with_link(club.link(&election, number).await).await.unwrap();
+        voter.cast([Choice::one(name), Choice::one("Ada")]).await.unwrap();
+    }
+    let replica = club.replica(&election).await;
+    club.add_late(&club.olga.election(election.id()), &[7]).await;
+    replica.take_over(club.store()).await;
+
+    // A gateway that has seen none of this has only the total to go by.
+    let unaware = club.gateway.another(|_| {}).await;
+    let office = club.administrator_at(&unaware);
+    let short = office.election(election.id()).with_patience(PATIENCE);
+    assert_eq!(code(short.replace(&NewReplacement::new("A typo")).await), "store_outdated");
+    short.close().await.unwrap();
+    short.publish_result().await.ok();
+    assert!(office.outdated().await.unwrap().outdated[0].remedy.starts_with("Voting is over"));
+
+    let run_off = serde_json::from_value(json!({"contest": 0, "keep": "all"})).unwrap();
+    assert_eq!(code(short.run_off(&run_off).await), "store_outdated");
+    let (_, vacancies) = club.gateway.get(&format!("/elections/{id}/vacancies"), Some(&club.admin)).await;
+    let clerk = vacancies["posts"].as_array().unwrap().iter().find(|post| post["title"] == "Clerk").unwrap();
+    let vacancy = serde_json::from_value(json!({"post": clerk["key"], "resigned": ["Ada"]})).unwrap();
+    assert_eq!(code(short.fill_vacancy(&vacancy).await), "store_outdated");
+    let (_, listed) = club.gateway.get("/elections", Some(&club.admin)).await;
+    assert!(!listed.to_string().contains("round 2"), "no draft is left: {listed}");
+    let other = office.election(club.draft(&[12]).await.id());
+    assert_eq!(code(other.fill_roll_full(&RollSource::election(election.id())).await), "store_outdated");
+
+    let request = short.request_repair(list(&[1, 2, 3, 7]), "A replica lagged").await.unwrap();
+    let olga = Client::new(format!("http://{}", unaware.address)).unwrap().with_token(club.olgas_token.clone()).office();
+    olga.election(election.id()).agree_to_repair(request.number.unwrap()).await.unwrap();
+    assert_eq!(short.run_off(&run_off).await.unwrap().election.full.roll_size, 4);
+    unaware.stop().await;
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_erased_roll_is_not_taken_for_a_short_one() {
+    let club = Club::start().await;
+    let election = club.draft(&[1, 2]).await;
+    election.open().await.unwrap();
+    for number in [1, 2] {
+        assert_eq!(club.vote(&club.link(&election, number).await).await, "none");
+    }
+    election.close().await.unwrap();
+    election.publish_result().await.ok();
+    assert_eq!(club.outdated().await, [""; 0]);
+    club.administrator.election(election.id()).erase_full().await.unwrap();
+    assert_eq!(club.outdated().await, [""; 0]);
     club.gateway.stop().await;
 }

@@ -130,6 +130,7 @@ result-change-sitting = Weiter im Amt: { $names }. Wer im Amt ist, darf nicht ka
 result-change-sitting-unknown = Für { $name } kennt der Server die Angabe „{ $label }“ nicht; der Sitz wird bei dieser Grenze nicht mitgezählt. Falls er zählt, tragen Sie ihn in den Regeln nach.
 result-change-seat-names-unknown = Der Server kann nicht erkennen, welche der benannten Sitze frei sind; der Entwurf benennt daher keinen. Tragen Sie die Namen in den Regeln nach.
 result-change-from-first-election = Die Regeln stammen aus der ersten Wahl für dieses Amt. Regeln, die Sie für eine Nachwahl geändert haben, werden nicht übernommen.
+result-change-restored = Der Server wurde aus einer Sicherung wiederhergestellt, nachdem die frühere Wahl angekündigt worden war. Falls dieser Wahlgang schon vor der Wiederherstellung stattgefunden hat, kennt der Server ihn nicht mehr, sein Ergebnis kann aber weiterhin gelten. Klären Sie das, bevor Sie ihn wiederholen.
 result-change-by-election = Dies ist eine Nachwahl. Wer in diesem Amt noch einen Sitz hat, darf nicht kandidieren. Der Server prüft das nicht; prüfen Sie die Kandidaturen selbst.
 result-change-other-offices = Wer ein anderes Amt hat, wird nicht automatisch ausgeschlossen. Prüfen Sie das, bevor Sie eine Kandidatur zulassen.
 result-change-outside-meeting = Diese Wahl findet außerhalb der Versammlung statt. Deren Quorum und Vollmachten gelten daher nicht.

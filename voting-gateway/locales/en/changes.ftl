@@ -142,6 +142,7 @@ result-change-sitting = Still in office: { $names }. They must not stand. The se
 result-change-sitting-unknown = The server does not know “{ $label }” for { $name }, so their seat is not counted towards that limit. If it should be, add it in the rules.
 result-change-seat-names-unknown = The server cannot tell which of the named seats are open, so the draft names none. Add the right names in the rules.
 result-change-from-first-election = The rules come from this post’s first election. Rules that you changed for a later one are not carried over.
+result-change-restored = The server has been restored from a backup since the earlier election was announced. If this round was already held before the restore, the server has lost it, but its result may still stand. Check that before you hold it again.
 result-change-by-election = This election fills a vacancy. Nobody who still holds a seat in this post may stand. The server does not check this, so check the candidates yourself.
 result-change-other-offices = Those who hold another office are not left out automatically. Check this before you admit a candidate.
 result-change-outside-meeting = This election takes place outside the meeting, so the meeting’s quorum and proxies do not apply.

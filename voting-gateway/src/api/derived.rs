@@ -98,7 +98,7 @@ impl DerivedApi {
         self.check_also_runs(headers, sources.roll.id()).await?;
         self.check_also_runs(headers, sources.groups.id()).await?;
         if self.0.ledgers.chains().election(id).is_none() {
-            self.0.rolls.check_parts(sources.roll.id()).await?;
+            self.0.rolls.check_copyable(sources.roll.id()).await?;
             self.0.access.copy_team(earlier.id(), id).await?;
         }
         self.0.elections.create_for_vacancy(&earlier, &sources, &mut derived).await?;

@@ -55,7 +55,7 @@ impl MeetingCopyApi {
             if request.place.as_deref().is_some_and(|place| !place.trim().is_empty()) {
                 self.0.elections.check_takes_proceedings(id).await?;
             }
-            self.0.rolls.check_parts(earlier.id()).await?;
+            self.0.rolls.check_copyable(earlier.id()).await?;
             self.0.access.copy_team(earlier.id(), id).await?;
             self.0.meetings.begin_copy(&earlier, &vacant, charter).await?;
         }

@@ -50,7 +50,7 @@ impl MistakesApi {
             // An election must not be stopped for a replacement that cannot be set up.
             self.0.elections.next_partner(earlier.definition()).await?;
             self.0.elections.replacement_charter(&earlier, id, self.0.config.trustees.as_ref()).await?;
-            self.0.rolls.check_parts(earlier.id()).await?;
+            self.0.rolls.check_copyable(earlier.id()).await?;
             self.0.access.copy_team(earlier.id(), id).await?;
         } else {
             // The draft's team may have changed since an earlier attempt.

@@ -76,11 +76,14 @@ impl RunOffApi {
         let title = title.unwrap_or_else(|| next_title(&definition.title, &question, language));
         if self.0.ledgers.chains().election(run_off.id).is_none() {
             // Its late voters are on no other roll, and its team may have changed.
-            if let Some(cancelled) = self.0.elections.cancelled_with_roll(earlier.id(), contest).await?
+            let cancelled = self.0.elections.cancelled_with_roll(earlier.id(), contest).await?;
+            if let Some(cancelled) = &cancelled
                 && !self.0.access.runs(&caller, cancelled.id()).await?
             {
                 return Err(Problem::worded(Code::NoRunOff, "refusal-run-off-needs-team", &[]));
             }
+            // A refusal must leave no draft without voters.
+            self.0.rolls.check_copyable(cancelled.as_ref().unwrap_or(&earlier).id()).await?;
             self.0.access.copy_team(earlier.id(), run_off.id).await?;
         }
         self.0.elections.create_run_off(&earlier, &run_off, title).await?;

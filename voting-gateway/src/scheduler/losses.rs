@@ -34,7 +34,7 @@ pub(crate) async fn survey(state: &GatewayState) -> Result<Vec<Loss>, Problem> {
 
 /// Checks the finished elections, for the next [`survey`] to report.
 pub(crate) async fn survey_finished(state: &GatewayState) -> Result<(), Problem> {
-    Ok(Box::pin(outdated::survey_finished(state.rolls.revisions(), &state.ledgers)).await?)
+    Box::pin(outdated::survey_finished(&state.rolls, &state.ledgers)).await
 }
 
 /// Surveys until `stop` becomes true. A single server's store cannot go back while it runs, so that stops once all is well.

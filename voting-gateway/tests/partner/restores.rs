@@ -14,7 +14,7 @@ use voting_gateway::backup::copy::Download;
 use voting_gateway::backup::{Options, Rebuild, restore, socket};
 
 use super::pair::{HOMES_PART, Pair, board, members, votes};
-use super::site::Site;
+use super::site::{Site, seen};
 use crate::support::assert_refused;
 
 async fn finish(rebuild: Rebuild, data: &Path) {
@@ -161,5 +161,47 @@ async fn a_partner_that_has_lost_a_key_raises_an_alarm_only_where_it_is_still_ne
     pair.alarm(running, GuardAlarmKind::KeyMissing).await;
     pair.home.election(counted).publish_result().await.unwrap();
     assert_eq!(pair.page(counted, |page| page.phase == "published").await.standing.alarms, []);
+    pair.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_loss_of_a_whole_election_can_be_accepted_and_stays_public() {
+    let mut pair = Pair::start().await;
+    let backup = back_up(&pair.home).await;
+    let id = pair.open(board(), members(3)).await;
+    pair.vote(id, 1..=2, "Ada").await;
+    pair.page(id, |page| page.counts[0].voted == 2).await;
+    rebuild(&mut pair.home, &backup).await;
+
+    let alarm = pair.page(id, |page| page.standing.is_stopped).await.standing.alarms.remove(0);
+    assert_eq!((alarm.kind, alarm.can_accept), (GuardAlarmKind::Vanished, true));
+    let is_troubled = async || {
+        let needs = pair.partner.office().today().await.unwrap().needs;
+        needs.iter().any(|need| need.detail.as_ref().is_some_and(|detail| detail.contains("no longer knows")))
+    };
+    seen(&is_troubled, |is_troubled| *is_troubled).await;
+    pair.partner.partners().accept_alarm(id, &alarm.id).await.unwrap();
+    seen(&is_troubled, |is_troubled| !is_troubled).await;
+
+    let standing = pair.partner.client().guarded(id).show().await.unwrap().standing;
+    assert_eq!(Vec::from_iter(standing.alarms.iter().map(|shown| (&shown.id, shown.accepted_at.is_some()))), [(&alarm.id, true)]);
+    assert_eq!(standing.key_destroyed_at, None, "a newer backup can still be counted");
+    pair.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_draft_that_was_held_before_a_restore_is_to_be_set_up_again_and_not_copied() {
+    let mut pair = Pair::start().await;
+    let id = pair.draft(board(), members(3)).await;
+    let backup = back_up(&pair.home).await;
+    pair.home.election(id).open().await.unwrap();
+    pair.vote(id, 1..=3, "Ada").await;
+    pair.finish(id).await;
+    pair.page(id, |page| page.standing.key_destroyed_at.is_some()).await;
+    rebuild(&mut pair.home, &backup).await;
+
+    let announce = async || pair.home.election(id).announce().await.map(drop);
+    let refused = seen(announce, |outcome| !outcome.as_ref().is_err_and(|error| error.code() == Some("partner_away"))).await;
+    assert_refused(refused, "partner_refuses", "delete the draft, and set it up again");
     pair.stop().await;
 }

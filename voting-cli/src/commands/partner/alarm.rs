@@ -1,6 +1,6 @@
 //! `voting partner accept-alarm`: the partner's administrator lets an election go on.
 
-use voting_client::api::{GuardAlarm, PairedElection, PairingList, PairingRole};
+use voting_client::api::{GuardAlarm, GuardAlarmKind, PairedElection, PairingList, PairingRole};
 use voting_client::naming::{Named, matching};
 use voting_client::partner::Partners;
 use voting_core::ElectionId;
@@ -55,13 +55,17 @@ pub(super) async fn run(partners: &Partners, args: &Args, out: &Output) -> Resul
     let title = &election.title;
     // A script gets no prompt, but its log should still show what was accepted.
     out.instruct(format!("{title} ({id})\n{}", describe_alarm(alarm, &titles)));
+    let is_lost = alarm.kind == GuardAlarmKind::Vanished;
     if alarm.can_accept {
-        let question = "Everybody who can see the election's page will see that you accepted this.\nLet the election go on?";
-        args.consent.confirm(out, question, "the alarm was not accepted")?;
+        let ask = if is_lost { "Accept that the election is lost?" } else { "Let the election go on?" };
+        let question = format!("Everybody who can see the election's page will see that you accepted this.\n{ask}");
+        args.consent.confirm(out, &question, "the alarm was not accepted")?;
     }
     let standing = partners.accept_alarm(id, &alarm.id).await?;
     out.result(&standing, || format!("the alarm in {title} is accepted"))?;
-    let step = if standing.is_stopped {
+    let step = if is_lost {
+        "nothing more on this server; the organisation that ran the election has to set it up again, if it still needs it"
+    } else if standing.is_stopped {
         "another alarm still stops this election; see it on this server: voting partner list"
     } else {
         "nothing more on either server: this one goes on by itself"

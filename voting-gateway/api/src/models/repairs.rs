@@ -17,7 +17,7 @@ complete! {
     #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
     #[cfg_attr(feature = "openapi", derive(poem_openapi::Object), oai(skip_serializing_if_is_none))]
     pub struct OutdatedData {
-        /// `roll`, `revoked-keys`, `groups`, `representatives`, `nominations`, `team`, `accounts`, `members` or `holds`. Later versions may add topics.
+        /// `roll`, `revoked-keys`, `groups`, `representatives`, `nominations`, `requests`, `team`, `accounts`, `members` or `holds`. Later versions may add topics.
         pub topic: String,
         /// The election or meeting. Omitted for the accounts, the member list and holds.
         #[serde(skip_serializing_if = "Option::is_none")]

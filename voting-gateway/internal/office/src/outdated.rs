@@ -1,6 +1,7 @@
 //! Finds out what the store has lost, and says what to do about it. Today, `voting doctor` and a restore all use these words.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use tracing::warn;
 use voting_api::OutdatedData;
@@ -41,8 +42,7 @@ pub async fn survey(rolls: &Rolls, ledgers: &Ledgers) -> Result<Vec<Loss>, Probl
     let mut losses = BTreeSet::new();
     let mut replaced = BTreeSet::new();
     revisions.outdated(&Subject::all_of(None)).await?;
-    let state = ledgers.chains().snapshot();
-    let owners: Vec<_> = state.elections().filter(|one| one.meeting_id().is_none() && is_visible(one, true)).cloned().collect();
+    let owners = roll_owners(ledgers);
     for election in owners.iter().filter(|election| !ledgers.is_concluded(election)) {
         revisions.outdated(&Subject::all_of(Some(election.id()))).await?;
         // Their links still lead here.
@@ -51,6 +51,11 @@ pub async fn survey(rolls: &Rolls, ledgers: &Ledgers) -> Result<Vec<Loss>, Probl
             replaced.insert(earlier.id());
         }
         if rolls.is_miscounted(election.id()).await? {
+            losses.insert(Loss::in_election(Topic::Voters, election));
+        }
+    }
+    for election in owners.iter().filter(|election| ledgers.is_concluded(election) && rolls.seems_miscounted(election.id())) {
+        if still_matters(Topic::Voters, election, ledgers) && rolls.is_miscounted(election.id()).await? {
             losses.insert(Loss::in_election(Topic::Voters, election));
         }
     }
@@ -72,7 +77,8 @@ pub async fn survey(rolls: &Rolls, ledgers: &Ledgers) -> Result<Vec<Loss>, Probl
 }
 
 /// Checks the finished elections, whose losses the next [`survey`] then reports. Its cost grows with their number.
-pub async fn survey_finished(revisions: &Revisions, ledgers: &Ledgers) -> Result<(), StoreError> {
+pub async fn survey_finished(rolls: &Rolls, ledgers: &Ledgers) -> Result<(), Problem> {
+    let revisions = rolls.revisions();
     let mut subjects = revisions.known();
     subjects.retain(|subject| {
         let election = subject.election.and_then(|id| ledgers.chains().election(id));
@@ -81,7 +87,19 @@ pub async fn survey_finished(revisions: &Revisions, ledgers: &Ledgers) -> Result
     for some in subjects.chunks(READ_BATCH_LEN) {
         revisions.outdated(some).await?;
     }
+    // A run-off or a by-election may yet take its voters from such a roll.
+    for election in roll_owners(ledgers) {
+        if ledgers.is_concluded(&election) && still_matters(Topic::Voters, &election, ledgers) {
+            rolls.is_miscounted(election.id()).await?;
+        }
+    }
     Ok(())
+}
+
+/// Returns the elections and meetings. A meeting's votes have no roll of their own.
+fn roll_owners(ledgers: &Ledgers) -> Vec<Arc<ElectionState>> {
+    let state = ledgers.chains().snapshot();
+    state.elections().filter(|one| one.meeting_id().is_none() && is_visible(one, true)).cloned().collect()
 }
 
 fn still_matters(topic: Topic, election: &ElectionState, ledgers: &Ledgers) -> bool {
@@ -155,7 +173,7 @@ pub async fn confirm(revisions: &Revisions, topic: &str, election: Option<Electi
     subjects.retain(|subject| word_for(subject.topic) == topic);
     let refused = |detail: &str| Err(Problem::new(Code::InvalidRepair, detail));
     match subjects.first() {
-        None if election.is_some() => return refused("name one of groups, representatives, nominations and team"),
+        None if election.is_some() => return refused("name one of groups, representatives, nominations, requests and team"),
         None => return refused("name accounts, members or holds; any other topic needs its election"),
         Some(subject) if subject.topic.is_of_roll() => return refused("a roll is repaired with its list of voters"),
         Some(subject) if subject.topic == Topic::RevokedKeys => return refused("the gateways repair this by themselves"),
@@ -199,6 +217,7 @@ const fn word_for(topic: Topic) -> &'static str {
         Topic::Groups => "groups",
         Topic::Representatives => "representatives",
         Topic::Nominations => "nominations",
+        Topic::Requests => "requests",
         Topic::Team => "team",
         Topic::Accounts => "accounts",
         Topic::Members => "members",
@@ -247,6 +266,7 @@ impl Loss {
             Topic::Groups => format!("the groups of {name}"),
             Topic::Representatives => format!("the representatives and the chair of {name}"),
             Topic::Nominations => format!("the nominations for {name}"),
+            Topic::Requests => format!("the answers to requests in {name}"),
             Topic::Team => format!("the team that runs {name}"),
             Topic::Accounts => "the accounts".to_owned(),
             Topic::Members => "the member list".to_owned(),
@@ -259,7 +279,8 @@ impl Loss {
         let steps = match self.topic {
             Topic::Voters | Topic::Links => {
                 let effect = if self.is_past {
-                    "Voting is over, so erasing the election's personal data will end this warning. To end it sooner"
+                    "Voting is over, but no further round can take its voters from this roll. If none is needed, erasing the \
+                     election's personal data will end this warning. Otherwise"
                 } else {
                     "Some voters may be unable to vote or to get their links. To put that right"
                 };
@@ -285,6 +306,10 @@ impl Loss {
             Topic::Nominations => {
                 "Enter any missing nominations, and repeat recent withdrawals and refusals. A nominee whose admission was lost is \
                  still on the ballot: remove them from it, and admit them again. If nominations were closed, close them again"
+            }
+            Topic::Requests => {
+                "Nobody can agree to a request in the meantime. Check the open requests for late voters, withdrawals, strikes and \
+                 repairs. If one was declined recently, decline it again"
             }
             Topic::Team => {
                 "Only administrators can run it in the meantime. Check who runs it and who may see it. If you removed somebody \

@@ -12,6 +12,7 @@ use voting_core::seams::{Clock, Condition, KeyClass, Store, StoreError, StoreKey
 use voting_core::time::Timestamp;
 use voting_gateway_accounts::accounts::Account;
 use voting_gateway_base::problem::Problem;
+use voting_gateway_base::store::revisions::{Revisions, Subject};
 use voting_gateway_base::store::{RecordKind, Stored, from_json};
 
 /// Maximum number of requests of one kind per election.
@@ -92,12 +93,14 @@ fn key<M: Proposal>(election: ElectionId, number: u32) -> Result<StoreKey, Store
 /// The service that keeps the proposals of all elections.
 pub struct Proposals {
     store: Arc<dyn Store>,
+    /// The same store, which also tells what it has lost.
+    revisions: Arc<Revisions>,
     clock: Arc<dyn Clock>,
 }
 
 impl Proposals {
-    pub fn new(store: Arc<dyn Store>, clock: Arc<dyn Clock>) -> Self {
-        Self { store, clock }
+    pub fn new(revisions: Arc<Revisions>, clock: Arc<dyn Clock>) -> Self {
+        Self { store: Arc::clone(&revisions) as _, revisions, clock }
     }
 
     /// Returns an election's requests of one kind, oldest first.
@@ -155,6 +158,7 @@ impl Proposals {
             None => {
                 if agrees {
                     check(&request.proposal)?;
+                    Box::pin(self.check_answers(id)).await?;
                 }
                 request.answer = Some(Answer { said: self.attribution(account), agrees, is_done: false });
                 if !Stored::at(store, key).write_if(Condition::Version(found.version), &request).await? {
@@ -163,6 +167,18 @@ impl Proposals {
                 Ok(if agrees { Resolution::Agreed(request, found.version + 1) } else { Resolution::Settled(request) })
             }
         }
+    }
+
+    /// Guards an approval, because the store may have lost that somebody has declined the request.
+    async fn check_answers(&self, id: ElectionId) -> Result<(), Problem> {
+        if self.revisions.outdated(&[Subject::of_requests(id)]).await?.is_empty() {
+            return Ok(());
+        }
+        let detail = format!(
+            "the store has lost recent answers, so this request may have been declined; check that first, and then confirm it: \
+             voting repair checked requests {id}"
+        );
+        Err(Problem::new(Code::StoreOutdated, detail))
     }
 
     /// Marks a request as carried out.

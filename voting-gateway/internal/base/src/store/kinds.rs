@@ -65,7 +65,8 @@ macro_rules! kinds {
 // Each step of an erasure deletes in the order of this table.
 kinds! {
     // Rolls.
-    /// A pending change, or a request for a second person. It is erased first, or somebody could still write its voters.
+    /// A pending change, a request for a second person, or the revision of those requests. It is erased first, or somebody could
+    /// still write its voters.
     RollChange       "roll:{election}"           "{name}"                             WithLedger  WithRoll;
     Voter            "roll:{election}:{bucket}"  "voter:{hash}"                       Always      WithRoll;
     Letters          "roll:{election}:{bucket}"  "letters"                            Always      WithRoll;

@@ -25,14 +25,27 @@ impl Elections {
     }
 
     async fn compared_with_earlier(&self, draft: &ElectionState, may_see_roll: bool) -> Vec<VoteDifference> {
+        let mut sentences = Vec::new();
         if let Some(earlier) = self.rolls.lineage().predecessor(draft.id()) {
-            return self.of_replacement(&earlier, draft, may_see_roll).await;
+            sentences.extend(self.restored_since(&earlier));
+            sentences.extend(self.of_replacement(&earlier, draft, may_see_roll).await);
+        } else if let Some((first, _)) = self.run_offs().post_filled_by(draft) {
+            let earlier = self.ledgers.meeting_of(&first);
+            sentences.extend(self.restored_since(&earlier));
+            sentences.extend(self.of_by_election(&earlier, draft, may_see_roll).await);
+        } else if let Some((earlier, contest)) = self.run_offs().earlier_round(draft) {
+            sentences.extend(self.restored_since(&earlier));
+            sentences.extend(self.of_run_off(&earlier, contest, draft).await);
         }
-        if let Some((first, _)) = self.run_offs().post_filled_by(draft) {
-            return self.of_by_election(&self.ledgers.meeting_of(&first), draft, may_see_roll).await;
-        }
-        let Some((earlier, contest)) = self.run_offs().earlier_round(draft) else { return Vec::new() };
-        self.of_run_off(&earlier, contest, draft).await
+        sentences
+    }
+
+    /// Warns that a restore may have lost a round that followed this election. Nothing on this server can tell whether it has.
+    pub(super) fn restored_since(&self, earlier: &ElectionState) -> Option<VoteDifference> {
+        let announcement = earlier.acts().iter().find(|act| act.phase > Phase::Ready)?;
+        let state = self.ledgers.chains().of(earlier.id()).replica.state();
+        let is_restored = state.restores().any(|restore| restore.position > announcement.position);
+        is_restored.then(|| difference("result-change-restored", &[]))
     }
 
     /// Nothing records who has resigned, so it cannot name those who are still in office.

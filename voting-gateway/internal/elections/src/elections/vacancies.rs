@@ -311,6 +311,7 @@ impl Elections {
             self.create_with_ceremony(charter, terms.has_short_ceremony() || terms.key_record().is_some()).await?;
         }
         self.check_same_seats(&derived.charter).await?;
+        derived.differences.setting.extend(self.restored_since(earlier));
         // An older roll is no substitute: it would bring back those who have been struck since.
         if self.ledgers.erased_at(sources.roll.id()).is_some() {
             derived.differences.setting.push(difference("result-change-no-voters", &[]));

@@ -50,6 +50,15 @@ impl Alarm {
         Self { shown: shown.build(), is_passing: false }
     }
 
+    /// Creates the alarm for an election that home has stopped knowing after the block `last`. It can be accepted, because home has
+    /// nothing left to cancel. That grants home nothing: the alarm would pass by itself if the election came back.
+    pub(super) fn of_absence(last: &[u8], now: Timestamp) -> Self {
+        let mut alarm = Self::new(GuardAlarmKind::Vanished, &[b"after ", last].concat(), now).passing(true);
+        alarm.shown.can_accept = true;
+        alarm.shown.detail += " Unless a newer backup brings it back, it is lost, and the partner's administrator can accept that.";
+        alarm
+    }
+
     pub(super) const fn passing(mut self, is_passing: bool) -> Self {
         self.is_passing = is_passing;
         self
@@ -90,6 +99,12 @@ impl Alarms {
         } else if self.0.len() < MAX_ALARMS || self.stopping().is_none() {
             self.0.push(alarm.clone());
         }
+    }
+
+    /// Adds an alarm in the place of any passing one of its kind.
+    pub(super) fn supersede(&mut self, alarm: &Alarm) {
+        self.0.retain(|known| !known.is_passing || known.shown.kind != alarm.shown.kind || known.shown.id == alarm.shown.id);
+        self.raise(alarm);
     }
 
     /// Takes the findings of a whole examination. Passing alarms that it has not found again are over.
@@ -215,6 +230,26 @@ mod tests {
         alarms.accept(&restored.shown.id, Timestamp::default()).unwrap();
         alarms.update(&[]);
         assert!(alarms.stopping().is_none() && alarms.is_accepted(&restored));
+    }
+
+    #[test]
+    fn an_accepted_absence_covers_no_later_one_and_no_other_alarm() {
+        let now = Timestamp::default();
+        let absence = Alarm::of_absence(b"one", now);
+        let mut alarms = Alarms::default();
+        // Release 0.1.3 has stored it like this.
+        alarms.raise(&alarm(GuardAlarmKind::Vanished).passing(true));
+        alarms.supersede(&absence);
+        alarms.accept(&absence.shown.id, now).unwrap();
+        alarms.supersede(&absence);
+        assert!(alarms.stopping().is_none());
+
+        for later in [Alarm::of_absence(b"two", now), alarm(GuardAlarmKind::Vanished), alarm(GuardAlarmKind::RolledBack)] {
+            let mut alarms = alarms.clone();
+            alarms.supersede(&later);
+            assert_eq!(alarms.stopping(), Some(&later.shown));
+            assert!(alarms.is_accepted(&absence));
+        }
     }
 
     #[test]

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use tokio::sync::Notify;
-use tokio::time::{Instant, sleep, sleep_until};
+use tokio::time::{Instant, sleep, sleep_until, timeout};
 use tracing::{debug, warn};
 use voting_api::codes::Code;
 use voting_api::{GuardAlarmKind, GuardWait};
@@ -58,6 +58,8 @@ pub(super) struct Following {
 enum Next {
     Again,
     After(Duration),
+    /// After a long pause, or as soon as the record is changed.
+    AwaitingAdministrator,
     Done,
 }
 
@@ -92,6 +94,10 @@ impl Following {
                     continue;
                 }
                 Ok(Next::After(pause)) => pause,
+                Ok(Next::AwaitingAdministrator) => {
+                    timeout(UNUSABLE_PAUSE, self.wake.notified()).await.ok();
+                    Duration::ZERO
+                }
                 Ok(Next::Done) => return,
                 Err(Failure::Here(problem)) if problem.is(Code::UnknownElection) || problem.is(Code::UnknownPairing) => return,
                 Err(Failure::Here(problem)) => {
@@ -276,8 +282,15 @@ impl Following {
         if record.is_over {
             return Ok(if self.settle(record).await? { Next::Done } else { Next::After(RETRY_MIN) });
         }
-        self.raise(Alarm::new(GuardAlarmKind::Vanished, b"", self.guard.clock.now()).passing(!home.is_ending)).await?;
-        Ok(if home.is_ending { Next::Done } else { Next::After(UNUSABLE_PAUSE) })
+        // The link follows it again if home ever lists it.
+        if record.is_given_up() {
+            return Ok(Next::Done);
+        }
+        let now = self.guard.clock.now();
+        let alarm = if home.is_ending { Alarm::new(GuardAlarmKind::Vanished, b"", now) } else { record.absence(now) };
+        let record = self.guard.storage.change(self.id, |record| record.alarms.supersede(&alarm)).await?;
+        self.note_trouble(home, &record);
+        Ok(if home.is_ending { Next::Done } else { Next::AwaitingAdministrator })
     }
 
     /// Notes that home has heard the last word. Returns false if the record has changed since it was `reported`.

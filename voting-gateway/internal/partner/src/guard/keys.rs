@@ -21,6 +21,9 @@ const BYTES_PER_CHECK: u64 = 8 << 20;
 /// Ended elections cost little, but a home must not add them without end.
 const MAX_ELECTIONS: usize = 2_000;
 const NO_COPY: &str = "its continuous copy is not working, and it guards nothing without one";
+/// A copy of a run-off, a replacement or a by-election would not be linked to the earlier election, and only home knows which it is.
+const KEY_GONE: &str = "it no longer has a key for this election, which may have been held before a restore; \
+                        to hold it anyway, delete the draft, and set it up again in the same way";
 
 impl Guard {
     /// Encrypts a key for the record of a pairing or an election, which `owner` names.
@@ -62,7 +65,7 @@ impl Guard {
             },
         };
         match self.key_of(&record) {
-            None => refused("it no longer has a key for this election; make a copy of the draft, and announce that"),
+            None => refused(KEY_GONE),
             Some(key) if self.secure().await => Ok(KeyAnswer::Key(key.public())),
             Some(_) => refused(NO_COPY),
         }
@@ -72,7 +75,7 @@ impl Guard {
     pub(super) async fn lack_of_room(&self, home: &HomeRecord) -> Result<Option<String>, Problem> {
         let all = self.storage.elections(|record| record.home == home.id).await?;
         let stored: u64 = all.iter().map(Guarded::stored_bytes).sum();
-        Ok(if all.iter().filter(|record| !record.is_over).count() >= MAX_RUNNING {
+        Ok(if all.iter().filter(|record| !record.is_over && !record.is_given_up()).count() >= MAX_RUNNING {
             Some(format!("it already guards {MAX_RUNNING} unfinished elections of this server; finish or cancel one"))
         } else if stored >= MAX_STORED_BYTES || all.len() >= MAX_ELECTIONS {
             Some("it has no room for more of this server's elections; end the pairing, and pair again".to_owned())

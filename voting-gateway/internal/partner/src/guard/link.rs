@@ -243,7 +243,8 @@ impl Link {
             Failure::Home(error) => error,
             Failure::Here(problem) => return warn!(pairing = self.id, ?problem, "a pairing could not be attended to"),
         };
-        let is_needed = |record: &Guarded| record.home == home.id && record.branch.is_some() && !record.is_over;
+        let is_needed =
+            |record: &Guarded| record.home == home.id && record.branch.is_some() && !record.is_over && !record.is_given_up();
         // A home that is gone cannot agree to the end, and none of its elections is left to strand.
         if home.is_ending
             && self.guard.storage.elections(is_needed).await.is_ok_and(|needed| needed.is_empty())

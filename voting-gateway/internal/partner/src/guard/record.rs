@@ -13,7 +13,7 @@ use voting_core::epoch::Genesis;
 use voting_core::ids::{Digest, ElectionId, Height};
 use voting_core::time::Timestamp;
 
-use super::alarms::Alarms;
+use super::alarms::{Alarm, Alarms};
 use crate::wire::{Bytes, Head};
 
 /// How long roll, addresses and key outlast an election's last entry, if home never erases it. Next year's list of members can
@@ -179,6 +179,17 @@ impl Guarded {
             erased_at: self.erased_at.map(|at| at.to_string()),
         };
         standing.build()
+    }
+
+    /// Returns the alarm to raise if home no longer knows the election. It is a new one once the history has grown.
+    pub(super) fn absence(&self, now: Timestamp) -> Alarm {
+        let last = self.branch.as_ref().map(|branch| branch.head.hash.to_string()).unwrap_or_default();
+        Alarm::of_absence(last.as_bytes(), now)
+    }
+
+    /// Whether the administrator has accepted that home has lost the election. The key stays, in case a backup brings it back.
+    pub(super) fn is_given_up(&self) -> bool {
+        self.alarms.is_accepted(&self.absence(self.grown_at))
     }
 
     /// Whether the election was cancelled before there was anything to object to.

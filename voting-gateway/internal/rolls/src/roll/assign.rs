@@ -399,7 +399,7 @@ impl Rolls {
                     Vec::new()
                 }
                 Some((earlier, index)) => {
-                    self.check_parts(earlier).await?;
+                    Box::pin(self.check_copyable(earlier)).await?;
                     labels_in(self.store.as_ref(), earlier, index).await?
                 }
                 None if audience.groups.is_empty() => {

@@ -62,7 +62,7 @@ impl Rolls {
         // Half of a pending change must not be copied.
         let _one_at_a_time = self.lock.lock().await;
         self.end_pending(id).await?;
-        self.check_parts(id).await?;
+        Box::pin(self.check_copyable(id)).await?;
         let election = self.ledgers.chains().election(id);
         let mut reader = self.reader(id);
         while let Some(voters) = reader.batch().await? {

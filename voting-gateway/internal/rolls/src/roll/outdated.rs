@@ -17,6 +17,7 @@ use voting_gateway_ledger::ledger::members::{own_key, roll_id};
 use voting_gateway_ledger::ledger::visibility::is_visible;
 
 use super::holders::is_label_of_representative;
+use super::links::{AccessCode, CodeOwner};
 use super::service::Rolls;
 use super::{len, pending};
 
@@ -75,6 +76,16 @@ impl Rolls {
         Ok(())
     }
 
+    /// Guards the refusal of a code that a replaced election knows. Its voter may be among those whom a later roll has lost.
+    pub async fn check_earlier_code(&self, id: ElectionId, code: AccessCode) -> Result<(), Problem> {
+        for earlier in self.lineage().predecessors(id) {
+            if let CodeOwner::Voter(voter) = self.owner_of(earlier.id(), code).await? {
+                return self.check_entry(id, &voter.label).await;
+            }
+        }
+        Ok(())
+    }
+
     /// Guards the certification of a key. One that is certified already goes on voting.
     pub async fn check_key(&self, election: &ElectionState, label: &str, key: PublicKey) -> Result<(), Problem> {
         let id = election.id();
@@ -109,17 +120,20 @@ impl Rolls {
         Err(Problem::new(Code::StoreOutdated, format!("the entry of `{label}` on the roll may be outdated; repair the roll first")))
     }
 
-    /// Guards a copy of the roll, in which nothing would show the loss any more.
+    /// Guards a reading of the whole roll whose totals are compared with the ledger's anyway.
     pub async fn check_parts(&self, id: ElectionId) -> Result<(), Problem> {
         if self.is_outdated(id).await? { Err(repair_first(id)) } else { Ok(()) }
     }
 
+    /// Guards a copy of the roll, in which nothing would show the loss any more.
+    pub async fn check_copyable(&self, id: ElectionId) -> Result<(), Problem> {
+        self.check_parts(id).await?;
+        if self.is_miscounted(id).await? { Err(repair_first(id)) } else { Ok(()) }
+    }
+
     /// Guards a change of the totals on the ledger.
     pub(super) async fn check_whole(&self, id: ElectionId) -> Result<(), Problem> {
-        self.check_parts(id).await?;
-        if self.is_miscounted(id).await? {
-            return Err(repair_first(id));
-        }
+        self.check_copyable(id).await?;
         // Late voters would be put into groups by rules that may have changed.
         let groups = Subject { election: Some(id), topic: Topic::Groups, bucket: None };
         self.check_among(id, &[groups], "the store has lost recent changes to the groups; check those first").await
@@ -167,12 +181,23 @@ impl Rolls {
     /// Whether an announced roll has another number of voters than the ledger says. This needs no notebook, so it also works for
     /// older elections, and after every gateway's disk is lost.
     pub async fn is_miscounted(&self, id: ElectionId) -> Result<bool, Problem> {
-        if !self.differs_from_replica(id).await? {
-            return Ok(false);
+        let mut differs = self.differs_from_replica(id).await?;
+        if differs {
+            // Another gateway may just have added late voters.
+            self.ledgers.catch_up(id).await?;
+            differs = self.differs_from_replica(id).await?;
         }
-        // Another gateway may just have added late voters.
-        self.ledgers.catch_up(id).await?;
-        Ok(self.differs_from_replica(id).await?)
+        if differs {
+            self.miscounted.lock().insert(id);
+        } else {
+            self.miscounted.lock().remove(&id);
+        }
+        Ok(differs)
+    }
+
+    /// Whether a roll was miscounted when it was last checked. It does not ask the store.
+    pub fn seems_miscounted(&self, id: ElectionId) -> bool {
+        self.miscounted.lock().contains(&id)
     }
 
     async fn differs_from_replica(&self, id: ElectionId) -> Result<bool, StoreError> {
@@ -180,6 +205,10 @@ impl Rolls {
         let Some(election) = self.ledgers.chains().election(id) else { return Ok(false) };
         // A frozen roll counts only the certified voters.
         if !election.was_announced() || election.frozen_roll().is_some() || self.ledgers.erased_at(id).is_some() {
+            return Ok(false);
+        }
+        // A vote has no roll of its own.
+        if election.meeting_id().is_some() {
             return Ok(false);
         }
         // In this order, late voters whom the ledger counts are either still pending or on the roll.

@@ -1,7 +1,9 @@
 //! The service that keeps the rolls of all elections, and the ways to read them.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use parking_lot::Mutex;
 use voting_core::ids::{ElectionId, Pseudonym};
 use voting_core::seams::{Clock, Store, StoreError};
 use voting_core::state::ElectionState;
@@ -47,6 +49,8 @@ pub struct Rolls {
     pub(super) namesakes: Namesakes,
     pub(super) weights: RollWeights,
     pub(super) scales: FixedScales,
+    /// The rolls that differed from the ledger's total when they were last checked.
+    pub(super) miscounted: Mutex<BTreeSet<ElectionId>>,
     lineage: Lineage,
 }
 
@@ -80,6 +84,7 @@ impl Rolls {
             namesakes: Namesakes::default(),
             weights: RollWeights::default(),
             scales: FixedScales::default(),
+            miscounted: Mutex::default(),
         }
     }
 

@@ -13306,7 +13306,7 @@ export interface components {
             election_id?: string;
             /** @description What to do about it, in English. */
             remedy: string;
-            /** @description `roll`, `revoked-keys`, `groups`, `representatives`, `nominations`, `team`, `accounts`, `members` or `holds`. Later versions may add topics. */
+            /** @description `roll`, `revoked-keys`, `groups`, `representatives`, `nominations`, `requests`, `team`, `accounts`, `members` or `holds`. Later versions may add topics. */
             topic: string;
         };
         /**

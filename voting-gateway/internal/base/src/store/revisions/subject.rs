@@ -30,6 +30,8 @@ pub enum Topic {
     /// A meeting's representatives and its chair.
     Representatives,
     Nominations,
+    /// The requests for a second person that were declined.
+    Requests,
     /// Who runs an election, and who may see it.
     Team,
     /// Removed accounts, changed roles, revoked program tokens, and changed passwords of those who have an office role.
@@ -49,13 +51,14 @@ pub struct Subject {
 }
 
 impl Topic {
-    pub const ALL: [Self; 10] = [
+    pub const ALL: [Self; 11] = [
         Self::Voters,
         Self::Links,
         Self::RevokedKeys,
         Self::Groups,
         Self::Representatives,
         Self::Nominations,
+        Self::Requests,
         Self::Team,
         Self::Accounts,
         Self::Members,
@@ -72,6 +75,8 @@ impl Topic {
             Self::Nominations => {
                 (&[RecordKind::NominationCall, RecordKind::Nomination, RecordKind::NomineePhoto], RecordKind::CallRevision)
             }
+            // Older gateways take no other kind under this tag.
+            Self::Requests => (&[RecordKind::RollChange], RecordKind::RollChange),
             Self::Team => (&[RecordKind::Team], RecordKind::TeamRevision),
             Self::Accounts => (&[RecordKind::Account], RecordKind::AccountsRevision),
             Self::Members => (&[RecordKind::MemberSummary], RecordKind::MembersRevision),
@@ -91,8 +96,17 @@ impl Topic {
         matches!(self, Self::Accounts | Self::Members | Self::Holds)
     }
 
+    /// Whether a record of one of its kinds belongs to it. Requests share theirs with pending changes, and end in their number.
+    fn has(self, key: &StoreKey) -> bool {
+        self != Self::Requests || key.path().split_once(':').is_some_and(|(_, number)| number.parse::<u32>().is_ok())
+    }
+
     /// Whether it would matter to lose a write that turns `old` into `new`.
     pub fn is_changed_by(self, old: Option<&[u8]>, new: Option<&[u8]>) -> bool {
+        // A lost request is made again, and what an approval has done is on the ledger.
+        if self == Self::Requests {
+            return old != new && new.is_some_and(is_declined);
+        }
         let (old, new) = match (old, new) {
             (None, None) => return false,
             // The other stages of an erasure are on the ledger too.
@@ -116,6 +130,11 @@ fn differ_in(old: &[u8], new: &[u8], fields: &[&str]) -> bool {
     let old: Map<String, Value> = serde_json::from_slice(old).unwrap_or_default();
     let new: Map<String, Value> = serde_json::from_slice(new).unwrap_or_default();
     fields.iter().any(|field| old.get(*field) != new.get(*field))
+}
+
+fn is_declined(request: &[u8]) -> bool {
+    let request: Value = serde_json::from_slice(request).unwrap_or_default();
+    request.pointer("/answer/agrees").and_then(Value::as_bool) == Some(false)
 }
 
 /// Whether an account with any role but a voter's gives up a password. The salt tells, because it is new for each password.
@@ -167,10 +186,14 @@ impl Subject {
         Self { election: Some(election), topic: Topic::Team, bucket: None }
     }
 
+    pub const fn of_requests(election: ElectionId) -> Self {
+        Self { election: Some(election), topic: Topic::Requests, bucket: None }
+    }
+
     /// Returns the subjects that a record belongs to.
     pub fn of_record(key: &StoreKey) -> Vec<Self> {
         let mut subjects = Vec::new();
-        for topic in Topic::ALL {
+        for topic in Topic::ALL.into_iter().filter(|topic| topic.has(key)) {
             subjects.extend(topic.kinds().0.iter().find_map(|kind| Self::at(topic, *kind, key)));
         }
         subjects
@@ -203,6 +226,7 @@ impl Subject {
         match self.topic {
             Topic::Voters => parts.push(&"voters"),
             Topic::Links => parts.push(&"links"),
+            Topic::Requests => parts.push(&"@revision"),
             _ => {}
         }
         self.topic.kinds().1.key(&parts)
@@ -222,7 +246,7 @@ impl Subject {
                 continue;
             }
             while let Some(page) = pager.page().await? {
-                count += page.len() as u64;
+                count += page.iter().filter(|(key, _)| self.topic.has(key)).count() as u64;
             }
         }
         Ok(count)

@@ -135,6 +135,16 @@ async fn the_loss_of_a_removal_is_noticed_for_every_topic() {
             assert_eq!(subject.count(store.as_ref()).await.unwrap(), *expected, "{subject:?}");
         }
     }
+    // A request is taken back by declining it.
+    let request = RecordKind::RollChange.key(&[&ELECTION, &"late:000001"]).unwrap();
+    put(&gateway, request.clone(), json!({"answer": null})).await;
+    let replica = Replica::of(store.as_ref(), request.tag()).await;
+    put(&gateway, request, json!({"answer": {"agrees": false}})).await;
+    let requests = Subject::of_requests(ELECTION);
+    assert_eq!(Subject::of_revision(&requests.key().unwrap()), Some(requests));
+    assert_eq!(requests.count(store.as_ref()).await.unwrap(), 1, "its revision is no request");
+    replica.take_over(store.as_ref()).await;
+
     let mut topics: Vec<_> = outdated(&gateway).await.iter().map(|subject| subject.topic).collect();
     topics.sort_unstable();
     assert_eq!(topics, Topic::ALL);
