@@ -12,10 +12,12 @@ it('words the faulty lines of a quick vote’s list in German', async () => {
 });
 
 it('asks to correct a list that cannot be read, and not to send it again', async () => {
-  const refusal = problemOf(new Response(null, { status: 422 }), { code: 'invalid_voters', detail: 'line 1 has a comma' });
+  const detail = 'line 1 has a comma. Write one person on each line, such as `Ann Lee`';
+  const refusal = problemOf(new Response(null, { status: 422 }), { code: 'invalid_voters', detail });
   await show(<VotersProblem error={refusal} onRetry={() => undefined} />, ['admin', 'desk']);
   await screen.findByText('The list needs correcting');
-  screen.getByText('line 1 has a comma');
+  screen.getByText('Line 1 has a comma. Write one person on each line, such as “Ann Lee”.');
+  expect(screen.queryByText(/list nobody twice/)).toBeNull();
   expect(screen.queryByRole('button')).toBeNull();
 });
 

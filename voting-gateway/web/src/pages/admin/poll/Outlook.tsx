@@ -42,6 +42,12 @@ export function Outlook({ preview }: { preview: Preview }): ReactNode {
   );
 }
 
+/** The gateway's English is written for a terminal: in lower case, with backticks, and without a full stop. */
+function asSentence(detail: string): string {
+  const quoted = detail.replace(/`([^`]*)`/g, '“$1”');
+  return quoted.replace(/^\p{Ll}/u, (first) => first.toUpperCase()).replace(/[^.]$/, '$&.');
+}
+
 export function VotersProblem({ error, onRetry }: { error: unknown; onRetry: () => void }): ReactNode {
   const t = useTranslations('desk.poll');
   const { code, lines, detail, translations } = problemFrom(error);
@@ -49,12 +55,8 @@ export function VotersProblem({ error, onRetry }: { error: unknown; onRetry: () 
   if (code !== 'invalid_voters' && lines.length === 0) return <AdminProblem error={error} onRetry={onRetry} />;
   return (
     <Notice tone="danger" title={t('invalid')}>
-      <p>{t('invalidBody')}</p>
-      {lines.length === 0 && (
-        <p>
-          <Translated message={detail} translations={translations} />
-        </p>
-      )}
+      {/* A refusal of the whole list brings its own advice. */}
+      <p>{lines.length > 0 ? t('invalidBody') : <Translated message={asSentence(detail)} translations={translations} />}</p>
       {lines.slice(0, LISTED_MAX).map((problem) => (
         <p key={`${problem.line} ${problem.message}`}>
           {t('line', { line: problem.line })} <ProblemText problem={problem} />
