@@ -140,7 +140,7 @@ function Chart({ account, mostBars }: { account: Account; mostBars: number }) {
   const lengths = lengthsOf(account);
   const bars = options.slice(0, mostBars).map((option, place) => ({
     id: String(option.option),
-    label: [option.name, option.list, standingOf(option)].filter(Boolean).join(' · '),
+    label: [option.name, option.list, standingOf(option, account)].filter(Boolean).join(' · '),
     value:
       option.against !== undefined ? t('own.yesAndNo', { yes: write(option.votes), no: write(option.against) }) : figureOf(option),
     part: lengths[place] ?? 0,

@@ -153,7 +153,7 @@ function Figures({ account, contest, id }: { account: Account; contest: Contest 
                   {showsTotal && <td className="number">{totalOf(option)}</td>}
                   {showsOutcome && (
                     <td>
-                      <Mark kind={verdict === 'answered' ? 'answers' : kind} option={option} /> {standingOf(option)}
+                      <Mark kind={verdict === 'answered' ? 'answers' : kind} option={option} /> {standingOf(option, account)}
                     </td>
                   )}
                 </tr>

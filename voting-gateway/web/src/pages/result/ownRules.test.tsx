@@ -42,6 +42,20 @@ it('names the true method, marks who was passed over, and says what the rounds s
   screen.getByText(/The limits on seats then decide/);
 });
 
+it.each([
+  ['a candidate', {}, { option: 1, name: 'Bob' }],
+  ['a list', { list: 'Reds' }, { option: null, name: 'Reds' }],
+])('says that %s who missed a condition had too little support', async (_, bob, who) => {
+  const options = [ADA, { name: 'Bob', votes: 5, passed_over: true, ...bob }, { name: 'Cyd', votes: 4, passed_over: true }];
+  const passed = [
+    { who, reason: { kind: 'condition' } },
+    { who: { option: 2, name: 'Cyd' }, reason: { kind: 'maximum' } },
+  ];
+  await show(<ContestView account={under(accountOf(options), {}, { passed_over: passed })} />, ['result']);
+  expect((await screen.findByText('Too little support')).closest('tr')?.textContent).toContain('Bob');
+  expect(screen.getByText('Passed over').closest('tr')?.textContent).toContain('Cyd');
+});
+
 it('shows each count by itself, with its quota, and no zero for somebody left out', async () => {
   const step = { options: [], exhausted: '0', lost: '0', keep: [], quota: '4.5' };
   const first = { ...step, step: 'first', votes: ['7', '8'], elected: [1] };

@@ -23,7 +23,7 @@ interface SheetWords {
   /** Returns the label of re-open nominations or none of the above, if it won. */
   vacant: (seats: number) => string;
   /** Returns what a question's own rules made of an option. */
-  standing: (option: OptionAccount) => string;
+  standing: (option: OptionAccount, account: Account) => string;
   /** The posts that were filled, or stayed vacant, without a vote. Each gets a row that has only its outcome. */
   unvoted?: readonly { title: string; outcome: string }[];
 }
@@ -70,7 +70,7 @@ function rowsOf(account: Account, columns: readonly Figure[], words: SheetWords,
   const rows = options.map((option) => {
     const { name, votes, share, mark, seats, against, list } = option;
     const won = mark === 'won' ? words.won(seats, verdict === 'answered' ? 'answers' : kind) : mark === 'vacant' ? words.vacant(seats) : '';
-    const outcome = [won, mark === 'withdrawn' && words.withdrawn, words.standing(option)].filter(Boolean).join(' · ');
+    const outcome = [won, mark === 'withdrawn' && words.withdrawn, words.standing(option, account)].filter(Boolean).join(' · ');
     return [list === undefined ? name : `${name} (${list})`, ...write(votes, finalFigureOf(account, option), against), share ? `${share.replace('.', decimal)} %` : '', outcome];
   });
   rows.push([kind === 'motion' ? words.abstentions : words.blank, ...write(blank), '', '']);
