@@ -19,6 +19,7 @@ import { MomentField } from './MomentField';
 import { exactly, utcOf } from './moment';
 import { ShortfallNotice, useShortfall } from './Shortfall';
 import { cancelElection, closeVoting, deleteDraft, openVoting, prolongVoting, publishResult } from './service';
+import { UnansweredWithdrawals } from './UnansweredWithdrawals';
 
 export type Act = 'open' | 'close' | 'certify' | 'publish' | 'prolong' | 'cancel' | 'delete';
 
@@ -53,12 +54,14 @@ export function ConfirmAct({ act, election, voted, onDone, ...rest }: ConfirmAct
       // Closing again completes an interrupted count, and then publishes.
       return (
         <ActionDialog {...common} title={t('publishTitle')} run={() => closeVoting(id, true)}>
+          <UnansweredWithdrawals id={id} step={election.phase === 'closed' ? 'counting' : 'late'} />
           <p>{t('publishBody')}</p>
         </ActionDialog>
       );
     case 'publish':
       return (
         <ActionDialog {...common} title={t('publishTitle')} run={() => publishResult(id)}>
+          <UnansweredWithdrawals id={id} step="late" />
           {election.discloses && <DisclosureWarning election={election} discloses={election.discloses} />}
           <p>{t('publishBody')}</p>
         </ActionDialog>
@@ -114,6 +117,7 @@ function ConfirmClose({ election, voted, ...dialog }: ConfirmCloseProps) {
   return (
     <ActionDialog {...dialog} title={t('closeTitle')} isRefused={isRefused} run={() => closeVoting(election.id, publishes && hasResult)}>
       {!isRefused && <p>{t(election.paper ? 'closeBodyOnline' : 'closeBody', { voted: formatNumber(voted, region), roll: formatNumber(election.roll_size, region) })}</p>}
+      {!isRefused && <UnansweredWithdrawals id={election.id} />}
       {shortfall && <ShortfallNotice {...shortfall}>{!isRefused && instead}</ShortfallNotice>}
       {!shortfall && election.sealing && areFewBallots(voted) && (
         <Notice tone="warning">

@@ -1,5 +1,5 @@
 /** Withdraws an option, or somebody on a closed list, after publication. One organiser requests it, and a second one approves. */
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { useId, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Election, WithdrawalRequest } from 'voting-sdk/api/types';
@@ -16,7 +16,8 @@ import { AdminProblem } from './AdminProblem';
 import { SelectField } from './fields';
 import { Risks } from './Risks';
 import { listedNames, wordingOf } from './remedies/texts';
-import { answerWithdrawal, requestWithdrawal, withdrawalsQuery } from './service';
+import { answerWithdrawal, requestWithdrawal } from './service';
+import { useWaitingWithdrawals } from './UnansweredWithdrawals';
 
 /** Returns whoever can be withdrawn. An answer such as "Against" cannot. People on closed lists are numbered on from the last list. */
 function candidatesOf(election: Election): { value: string; label: string; isList: boolean }[] {
@@ -46,11 +47,6 @@ function candidatesOf(election: Election): { value: string; label: string; isLis
 /** Returns the key of the text that says what a withdrawal leads to. */
 const effectOf = ({ contests }: Election, contest: number, option: number): 'leadsTo' | 'leavesList' =>
   option < (contests[contest]?.options.length ?? 0) ? 'leadsTo' : 'leavesList';
-
-export function useWaitingWithdrawals(id: string): WithdrawalRequest[] {
-  const { data } = useQuery(withdrawalsQuery(id));
-  return data?.requests.filter(({ state }) => state === 'asked' || state === 'agreed') ?? [];
-}
 
 /** The requests that wait for an answer. */
 export function WithdrawalRequests({ election }: { election: Election }) {

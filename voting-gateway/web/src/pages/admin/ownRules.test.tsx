@@ -10,6 +10,8 @@ import { asMethod, ballotOf, newDraft, newOption, newQuestion } from './draft';
 import { LeftOut } from './meetings/LeftOut';
 import { AgendaRows } from './meetings/session/AgendaRows';
 
+vi.mock('./UnansweredWithdrawals', () => ({ UnansweredWithdrawals: () => null, useWaitingWithdrawals: () => [] }));
+
 const count = (voters: number) => ({ voters, weight: voters });
 const item = { id: 'v', title: 'Dues', status: 'done', votes: ['v'], ties: [], amendments: [], decisions: [] };
 const meetingWith = (vote: object) =>

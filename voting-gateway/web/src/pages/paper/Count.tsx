@@ -12,7 +12,7 @@ import { FiguresForm } from './FiguresForm';
 import { FiguresTable } from './FiguresTable';
 import type { PaperCount, PaperStatus } from './service';
 
-export function Count({ election, status }: { election: Election; status: PaperStatus }) {
+export function Count({ election, status, isOrganiser }: { election: Election; status: PaperStatus; isOrganiser?: boolean }) {
   const { id, contests } = election;
   const t = useTranslations('paper.count');
   const counts = status.contests.filter(({ state }) => state !== 'not-needed');
@@ -24,7 +24,7 @@ export function Count({ election, status }: { election: Election; status: PaperS
         const contest = contests[count.contest];
         return (
           <ScaleContext.Provider key={count.contest} value={Scale.of(election, contest)}>
-            {contest && <Question id={id} contest={contest} count={count} />}
+            {contest && <Question id={id} contest={contest} count={count} isOrganiser={isOrganiser} />}
           </ScaleContext.Provider>
         );
       })}
@@ -32,7 +32,7 @@ export function Count({ election, status }: { election: Election; status: PaperS
   );
 }
 
-function Question({ id, contest, count }: { id: string; contest: Contest; count: PaperCount }) {
+function Question({ id, contest, count, isOrganiser }: { id: string; contest: Contest; count: PaperCount; isOrganiser?: boolean }) {
   const t = useTranslations('paper.count');
   const { scale, plural } = useVotes();
   const [isChanging, setIsChanging] = useState(false);
@@ -52,7 +52,9 @@ function Question({ id, contest, count }: { id: string; contest: Contest; count:
         {state === 'awaited' && tellers.length > 0 && <Notice>{mine ? t('entered') : t('other', { names })}</Notice>}
       </div>
       {shown && <FiguresTable contest={contest} figures={shown} />}
-      {!shown && state !== 'agreed' && <FiguresForm id={id} contest={contest} count={count} onDone={() => setIsChanging(false)} />}
+      {!shown && state !== 'agreed' && (
+        <FiguresForm id={id} contest={contest} count={count} isOrganiser={isOrganiser} onDone={() => setIsChanging(false)} />
+      )}
       {shown && !agreed && (
         <div>
           <Button onClick={() => setIsChanging(true)}>{t('change')}</Button>

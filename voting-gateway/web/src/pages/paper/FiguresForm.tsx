@@ -12,6 +12,7 @@ import { decimalSign } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Notice } from '../../ui/Notice';
 import { useVotes } from '../../ui/votes';
+import { UnansweredWithdrawals } from '../admin/UnansweredWithdrawals';
 import { FiguresTable } from './FiguresTable';
 import { PaperProblem } from './PaperProblem';
 import { Rankings } from './Rankings';
@@ -23,6 +24,8 @@ interface FiguresFormProps {
   id: string;
   contest: Contest;
   count: PaperCount;
+  /** Somebody who is only a teller may not read the requests for withdrawals. */
+  isOrganiser?: boolean;
   onDone: () => void;
 }
 
@@ -35,7 +38,7 @@ const typedOf = ({ valid, blank, invalid, votes = [] }: Figures, write: (units: 
     [...votes.entries(), ...Object.entries({ valid, blank, invalid })].map(([key, figure]) => [key, write(figure)]),
   );
 
-export function FiguresForm({ id, contest, count: { contest: index, mine, weight }, onDone }: FiguresFormProps) {
+export function FiguresForm({ id, contest, count: { contest: index, mine, weight }, isOrganiser, onDone }: FiguresFormProps) {
   const t = useTranslations('paper.figures');
   const refresh = useRefresh(id);
   const { scale, votes: inVotes } = useVotes();
@@ -138,6 +141,7 @@ export function FiguresForm({ id, contest, count: { contest: index, mine, weight
         <FiguresTable contest={contest} figures={figures} />
         {refusal ? <Notice tone="danger">{t(refusal, sums)}</Notice> : <p>{t('final')}</p>}
         {!refusal && total < weight && <Notice tone="warning">{t('missing', sums)}</Notice>}
+        {isOrganiser && isReviewing && !refusal && <UnansweredWithdrawals id={id} />}
         {entering.error && <PaperProblem error={entering.error} />}
       </Dialog>
     </>

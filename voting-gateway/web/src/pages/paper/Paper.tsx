@@ -11,6 +11,7 @@ import { ActionDialog } from '../admin/ActionDialog';
 import { ElectionFrame } from '../admin/frame/ElectionFrame';
 import { VoterPages } from '../admin/frame/VoterPages';
 import { TitledSection } from '../admin/TitledSection';
+import { UnansweredWithdrawals } from '../admin/UnansweredWithdrawals';
 import { areFewBallots } from '../sealed/sealing';
 import { Ballots } from './Ballots';
 import { Count } from './Count';
@@ -74,7 +75,7 @@ function Desk({ election, status }: DeskProps) {
         </div>
       )}
       {stage === 'settling' && <Settle election={election} status={status} />}
-      {stage !== 'cancelled' && status.contests.length > 0 && <Count election={election} status={status} />}
+      {stage !== 'cancelled' && status.contests.length > 0 && <Count election={election} status={status} isOrganiser />}
     </div>
   );
 }
@@ -124,6 +125,7 @@ function Settle({ election: { id, sealing, contests }, status }: DeskProps) {
           onLeave={() => setAsked(null)}
         >
           <p>{t('body', { count: asked })}</p>
+          <UnansweredWithdrawals id={id} />
           {online < least && counted === 0 && <Notice tone="danger">{t('tooFewOnline', { count: online, least })}</Notice>}
           {unopened.length > 0 && (
             <Notice tone="warning">

@@ -9,6 +9,7 @@ import { toast } from '../../../ui/toasts';
 import { hasTrustees } from '../../sealed/sealing';
 import { ActionDialog } from '../ActionDialog';
 import { AdminProblem } from '../AdminProblem';
+import { UnansweredWithdrawals } from '../UnansweredWithdrawals';
 import { declareRollFinal, openStrikesQuery, tieQuery } from './service';
 import { TieDialog } from './TieDialog';
 
@@ -49,6 +50,7 @@ function FinalRoll({ election, ...dialog }: AskProps): ReactNode {
       <p>{t('body')}</p>
       {hasTrustees(election) && <p>{t('trustees')}</p>}
       {open > 0 && <Notice tone="warning">{t('open', { count: open })}</Notice>}
+      <UnansweredWithdrawals id={id} />
     </ActionDialog>
   );
 }

@@ -6,6 +6,7 @@ import { Field, FieldError } from '../../../ui/Field';
 import { Notice } from '../../../ui/Notice';
 import { ActionDialog } from '../ActionDialog';
 import { AdminProblem } from '../AdminProblem';
+import { UnansweredWithdrawals } from '../UnansweredWithdrawals';
 import { consequenceQuery, decideTie, type OpenTie } from './service';
 
 /** In line with its choice's text, and nearer to that than to the next. */
@@ -68,6 +69,7 @@ export function TieDialog({ id, tie, isFurther, ...dialog }: TieDialogProps): Re
     <ActionDialog {...dialog} title={t(isFurther ? 'furtherTitle' : 'title')} action={t('action')} isReady={isReady} run={run}>
       {isFurther && <Notice tone="success">{t('another')}</Notice>}
       <p>{t('lead', { title })}</p>
+      <UnansweredWithdrawals id={id} />
       {stake && !askFor && <p>{stake}</p>}
       <fieldset ref={group} aria-describedby={isChecked && !hasPicks ? `${name}-error` : undefined}>
         <legend className="field-legend">

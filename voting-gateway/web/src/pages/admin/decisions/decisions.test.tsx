@@ -9,6 +9,7 @@ import { TieDialog } from './TieDialog';
 
 const ties = vi.hoisted((): object[] => []);
 const consequenceOf = vi.hoisted(() => vi.fn<(picked: number[]) => Promise<string | null>>());
+vi.mock('../UnansweredWithdrawals', () => ({ UnansweredWithdrawals: () => null }));
 vi.mock('./service', () => {
   const voters = [{ label: '17', name: 'Ann', by_mail: false }];
   const request = {

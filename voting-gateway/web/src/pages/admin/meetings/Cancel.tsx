@@ -5,6 +5,7 @@ import { Field } from '../../../ui/Field';
 import type { Meeting, MeetingVote } from '../../meeting/api';
 import { useRequiredText } from '../ActionDialog';
 import { cancelElection } from '../service';
+import { UnansweredWithdrawals } from '../UnansweredWithdrawals';
 import { EarlyBallots, earlyBallotsIn } from './EarlyBallots';
 import { cancelVote } from './service';
 import { Confirm } from './session/Confirm';
@@ -23,6 +24,7 @@ export function CancelVote({ meeting, vote }: { meeting: Meeting; vote: MeetingV
   return (
     <Cancel id={id} kind={kind} title={vote.title} run={(reason) => cancelVote(id, vote.id, reason, early)}>
       {hasEarlierResult(meeting, vote) && <p>{t('earlierStands')}</p>}
+      {kind === 'vote' && <UnansweredWithdrawals id={vote.id} step="cancelling" />}
       <EarlyBallots count={early} vote={vote} />
     </Cancel>
   );

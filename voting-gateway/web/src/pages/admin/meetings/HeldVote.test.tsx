@@ -26,6 +26,8 @@ it('asks before closing a vote with an unanswered withdrawal, although everyone 
   await show(<HeldVote meeting={{ id: 'm', phase: 'open', votes: [vote] } as never} vote={vote} />, ['admin', 'chair']);
   await screen.findByText('Tim wants to leave Bob out of the count');
   fireEvent.click(screen.getByRole('button', { name: 'Close the vote' }));
-  await screen.findByText('If you close the vote now, Bob stays in the count and can be elected.');
+  await screen.findByText(
+    'Once the votes are counted, it can no longer be approved. Bob then stays in the count and can be elected.',
+  );
   expect(closeVote).not.toHaveBeenCalled();
 });

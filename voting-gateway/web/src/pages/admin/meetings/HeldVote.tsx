@@ -22,7 +22,8 @@ import { AdminProblem } from '../AdminProblem';
 import { DecisionDialog } from '../decisions';
 import { Fold } from '../fields';
 import { ShortfallNotice, useShortfall } from '../Shortfall';
-import { useWaitingWithdrawals, WithdrawalRequests } from '../Withdrawals';
+import { UnansweredWithdrawals, useWaitingWithdrawals } from '../UnansweredWithdrawals';
+import { WithdrawalRequests } from '../Withdrawals';
 import { isFinished } from './agenda';
 import { CancelVote } from './Cancel';
 import { Repeat } from './Repeat';
@@ -149,11 +150,7 @@ function Close({ id, vote, election }: { id: string; vote: MeetingVote; election
         >
           {!isRefused && <p>{t('closeBody', { count: missing })}</p>}
           {shortfall && <ShortfallNotice {...shortfall} />}
-          {requests.map(({ number, name }) => (
-            <Notice key={number} tone="warning" title={t('unanswered', { name })}>
-              <p>{t('unansweredBody', { name })}</p>
-            </Notice>
-          ))}
+          <UnansweredWithdrawals id={vote.id} />
         </Confirm>
       )}
     </>

@@ -13,6 +13,7 @@ import { SecrecyNotice } from '../../meeting/SecrecyNotice';
 import { VoteResult } from '../../meeting/VoteResult';
 import { AdminProblem } from '../AdminProblem';
 import { Fold } from '../fields';
+import { UnansweredWithdrawals } from '../UnansweredWithdrawals';
 import { EarlyBallots, earlyBallotsIn } from './EarlyBallots';
 import { LeftOut } from './LeftOut';
 import { announceVerdict, countByHead, publishVote, useAct } from './service';
@@ -86,6 +87,7 @@ export function HeldFigures({ meeting, vote }: VoteProps) {
           <p>{name ? t('bodyPartner', { name }) : t('body')}</p>
         </Notice>
       )}
+      <UnansweredWithdrawals id={vote.id} step="late" />
       <div className="row">
         {!vote.verdicts && (
           <Button variant="primary" large busy={announcing.isPending} onClick={() => announcing.mutate()}>

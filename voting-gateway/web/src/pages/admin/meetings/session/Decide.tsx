@@ -17,6 +17,7 @@ import type { OpenTie } from '../../../meeting/business';
 import { isWeighted } from '../../../meeting/useCounts';
 import { AdminProblem } from '../../AdminProblem';
 import { CheckField, NumberField, TextArea } from '../../fields';
+import { UnansweredWithdrawals } from '../../UnansweredWithdrawals';
 import { useAct } from '../service';
 import { useCreation } from '../useCreation';
 import { canDecide, type ItemProps } from './course';
@@ -39,6 +40,8 @@ export interface Matter {
   /** Ballots have tied, so only the casting vote is left. */
   isTied?: boolean;
   earlyBallots?: number;
+  /** The votes on it so far, in which somebody may have asked for a withdrawal. */
+  votes?: string[];
 }
 
 /** Returns who stands in a question, or null if it needs ballots. */
@@ -67,6 +70,7 @@ export function DecideItem({ meeting, item }: ItemProps) {
     isUnopposed: item.unopposed !== undefined,
     takesWording: kind === 'topic',
     earlyBallots,
+    votes: item.votes,
   };
   return <Decide meeting={meeting} matter={matter} />;
 }
@@ -74,9 +78,8 @@ export function DecideItem({ meeting, item }: ItemProps) {
 /** Offers the casting vote on a tie of ballots. `title` is that of the tied question. */
 export function DecideTie({ meeting, tie, title }: { meeting: Meeting; tie: OpenTie; title: string }) {
   const { vote, contest, candidates, seats, seat_names: seatNames } = tie;
-  return (
-    <Decide meeting={meeting} matter={{ title, about: { subject: vote, contest }, candidates, seats, seatNames, isTied: true }} />
-  );
+  const matter = { title, about: { subject: vote, contest }, candidates, seats, seatNames, isTied: true, votes: [vote] };
+  return <Decide meeting={meeting} matter={matter} />;
 }
 
 export function Decide({ meeting, matter }: { meeting: Meeting; matter: Matter }) {
@@ -174,6 +177,7 @@ export function DecideDialog({ meeting, matter, onRecorded, onLeave }: DialogPro
         {t(isTied ? 'wordOnTie' : 'word')}
       </p>
       {earlyBallots > 0 && <Notice tone="warning">{t('setsAside', { count: earlyBallots })}</Notice>}
+      {isElection && matter.votes?.map((id) => <UnansweredWithdrawals key={id} id={id} step="deciding" />)}
       {matter.takesWording && <TextArea label={t('wording')} rows={2} value={wording} onChange={setWording} />}
       {isTicked && (
         <fieldset>
