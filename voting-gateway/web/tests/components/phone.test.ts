@@ -310,3 +310,25 @@ it('stops following the meeting when the member’s link is replaced, and claims
   await gone(() => allByText(/Annual meeting|Connection lost|no such election/));
   expect(queries.getQueryCache().findAll({ type: 'active' })).toEqual([]);
 });
+
+it.each([
+  ['a phone', ''],
+  ['the projector', '/screen'],
+])('shows corrections at once on %s', async (_, page) => {
+  const { path, post, checkIn } = await announce();
+  await post('/open');
+  await checkIn('alice');
+  const contests = [
+    { title: 'Chair', method: 'plurality', text: 'The pay is 50 euros.', options: [{ name: 'Ada' }, { name: 'Bob' }] },
+  ];
+  const { id: vote } = await post('/votes', { secret: false, when: 'now', contests });
+  await signIn('alice');
+  await visit(path + page);
+  await sees('The pay is 50 euros.');
+  const correct = (body: object) => api('POST', `/elections/${vote}/corrections`, { question: 0, ...body });
+  await correct({ place: 'question-text', corrected: 'The pay is 500 euros.' });
+  await sees(/^The pay is 500 euros\.$/);
+  await correct({ place: 'option', option: 1, corrected: 'Rob' });
+  await sees(/^Rob$/);
+  expect(allByText(/^(Bob|The pay is 50 euros\.)$/)).toEqual([]);
+});

@@ -34,7 +34,7 @@ export const HANDLED: readonly Handled[] = [
   { feature: /ArrayBuffer\.resize/, where: /^qrReader-/, why: 'the library has a function of this name' },
   { feature: /Intl\.supportedValuesOf/, where: /^draft-/, why: 'asked for first' },
   { feature: /createImageBitmap/, where: /^Photo-/, why: 'asked for first' },
-  { feature: /Navigator\.wakeLock/, where: /^useWithdrawals-/, why: 'asked for first' },
+  { feature: /Navigator\.wakeLock/, where: /^useUpToDate-/, why: 'asked for first' },
   { feature: /Navigator\.share/, where: /^casting-/, why: 'asked for first' },
   { feature: /isConditionalMediationAvailable_static/, where: /^LoginForm-/, why: 'only offers passkeys, and may fail' },
   {

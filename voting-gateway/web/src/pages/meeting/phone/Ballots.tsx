@@ -46,7 +46,8 @@ export function Ballots({ seat, standing, vote, election, mandates, losses, isBy
     (mandate) => election && !left.includes(mandate) && mandate.standing?.status === 'can-vote-again',
   );
   const asked = mandates.filter((mandate) => left.includes(mandate) || (isChanging && renewable.includes(mandate)));
-  const isDone = asked.length === 0 && castings.some(({ state }) => state.at === 'recorded');
+  // After a reload, only the mandates tell that the member has voted.
+  const isDone = asked.length === 0 && (mandates.length > 0 || castings.some(({ state }) => state.at === 'recorded'));
 
   // The button that had the focus is gone.
   useEffect(() => {

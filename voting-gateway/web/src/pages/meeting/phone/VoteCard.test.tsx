@@ -9,7 +9,7 @@ vi.mock('./Recorded', () => ({ Recorded: () => null }));
 vi.mock('../../elections/Secrecy', () => ({ mayExpose: () => false, Secrecy: () => null }));
 vi.mock('voting-sdk/meeting/standing', async (original) => ({
   ...(await original<object>()),
-  mandatesIn: () => [{ proxy: 0, contests: [true], standing: { status: 'can-vote' } }],
+  mandatesIn: () => [{ proxy: 0, contests: [true], standing: { status } }],
 }));
 
 const contest = {
@@ -24,6 +24,7 @@ const contest = {
 };
 const election = { id: 'v', title: 'Chair', description: '', contests: [contest], withdrawals: [] };
 let sent: object[] = [];
+let status = 'can-vote';
 const castings = { current: () => sent, subscribe: () => () => undefined, cast: vi.fn() };
 const member = { id: 'm', booth: { accountId: 'a' }, election: async () => election };
 const context = { seat: { member, castings, drafts: new Map() }, meeting: { id: 'm', votes: [] }, standing: { votes: [] } };
@@ -31,6 +32,7 @@ const context = { seat: { member, castings, drafts: new Map() }, meeting: { id: 
 afterEach(() => {
   contest.max = 1;
   sent = [];
+  status = 'can-vote';
   castings.cast.mockClear();
   context.seat.drafts.clear();
 });
@@ -86,6 +88,14 @@ it('does not hold up a ballot that a withdrawal has not changed', async () => {
   await screen.findByText(/Has moved/);
   fireEvent.click(screen.getByText('Cast my vote'));
   expect(castings.cast).toHaveBeenCalledOnce();
+});
+
+it('tells a member who voted before the page was loaded of a withdrawal', async () => {
+  status = 'can-vote-again';
+  await show(<Phone />, ['phone']);
+  await screen.findByText('Change my vote');
+  fireEvent.click(screen.getByText('Withdraw'));
+  expect((await screen.findByRole('alert')).textContent).toMatch(/Bob.*Can no longer be elected: “Has moved”/);
 });
 
 it('tells a member whose ballot is recorded of a withdrawal', async () => {

@@ -20,7 +20,7 @@ import { MarkedText } from '../MarkedText';
 import { OwnQuorum } from '../OwnQuorum';
 import { SecrecyNotice } from '../SecrecyNotice';
 import { needsSubtitles } from '../titles';
-import { useWithdrawals } from '../useWithdrawals';
+import { useUpToDate } from '../useUpToDate';
 import { Ballots } from './Ballots';
 import { LostBallots } from './LossNotices';
 import type { Loss } from './losses';
@@ -94,7 +94,7 @@ export function VoteBody({ seat, meeting, standing, isStale, vote, losses }: Vot
     refetchInterval: ({ state }) => (state.data ? mayTie(state.data) && TIE_POLL_MS : RETRY_MS),
   });
   const isCancelled = vote.phase === 'cancelled';
-  const election = useWithdrawals(isCancelled ? undefined : query.data, vote);
+  const election = useUpToDate(isCancelled ? undefined : query.data, meeting, vote);
   const mandates = isOpen ? mandatesIn(standing, vote.id) : [];
   const ballot = useTranslated(election && corrected(election));
   const shown = ballot && mandates.length > 0 ? textsOf(vote, ballot) : undefined;

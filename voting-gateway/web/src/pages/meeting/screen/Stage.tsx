@@ -1,17 +1,19 @@
 /** The middle of the projector's page: the welcome, what the meeting is dealing with, or the farewell. */
 import { useQuery } from '@tanstack/react-query';
 import { useTranslations } from 'use-intl';
-import { currentContests } from 'voting-sdk/api/elections';
+import { type CurrentContest, currentContests } from 'voting-sdk/api/elections';
 import { partnerOf } from 'voting-sdk/api/partner';
 import { isCancelled, isOver } from 'voting-sdk/api/phases';
-import type { Contest, Election } from 'voting-sdk/api/types';
+import type { Election } from 'voting-sdk/api/types';
 import { rulesOf } from 'voting-sdk/bylaws/rulesOf';
 import { electionQuery } from '../../../services/elections';
 import { formatDateTime } from '../../../ui/format';
 import { useRegion } from '../../../ui/hooks';
 import { CancelReason } from '../../cancelled';
 import { POLL_MS, partnerQuery, refuses } from '../../partner/service';
+import { correctedName } from '../../result/account';
 import { useRuleName } from '../../result/useRuleName';
+import { corrected } from '../../vote/corrected';
 import type { Meeting, MeetingVote } from '../api';
 import { type Amendment, adjournmentOf, itemOfVote } from '../business';
 import { SetAside } from '../Declared';
@@ -19,7 +21,7 @@ import { HeldResult } from '../HeldResult';
 import { OwnQuorum } from '../OwnQuorum';
 import { isOutstanding, latestOutcome, listedItems } from '../scene';
 import { needsSubtitles } from '../titles';
-import { useWithdrawals } from '../useWithdrawals';
+import { useUpToDate } from '../useUpToDate';
 import { VoteResult } from '../VoteResult';
 import { Change, Debate, Decided, StillDebated, Wording } from './Debate';
 
@@ -127,7 +129,7 @@ function Progress({ meeting, vote }: VoteProps) {
     case 'open':
       return (
         <>
-          <Questions vote={vote} amendment={meeting.floor?.amendment} />
+          <Questions meeting={meeting} vote={vote} />
           <OwnQuorum vote={vote} />
           <Turnout vote={vote} />
         </>
@@ -172,28 +174,44 @@ function Counting({ meeting, vote: { id, waiting_for: wait } }: VoteProps) {
   return <p className="screen-news">{election?.awaits === 'tie' ? t('tie') : text}</p>;
 }
 
-function Questions({ vote, amendment }: { vote: MeetingVote; amendment: Amendment | undefined }) {
+function Questions({ meeting, vote }: VoteProps) {
   const { data } = useQuery({ ...electionQuery(vote.id), refetchInterval: ({ state }) => (state.data ? false : RETRY_MS) });
-  const election = useWithdrawals(data, vote);
+  const election = useUpToDate(data, meeting, vote);
   if (!election) return null;
-  return currentContests(election).map((contest, place) => (
+  return currentContests(corrected(election)).map((contest, place) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: a contest is identified by its place.
-    <Question key={place} contest={contest} isNamed={needsSubtitles(election)} amendment={amendment} />
+    <Question key={place} place={place} contest={contest} isNamed={needsSubtitles(election)} amendment={meeting.floor?.amendment} />
   ));
 }
 
-function Question({ contest, isNamed, amendment }: { contest: Contest; isNamed: boolean; amendment: Amendment | undefined }) {
+interface QuestionProps {
+  place: number;
+  contest: CurrentContest;
+  isNamed: boolean;
+  amendment: Amendment | undefined;
+}
+
+function Question({ place, contest, isNamed, amendment }: QuestionProps) {
+  const t = useTranslations('election');
   const rule = useRuleName()(contest);
-  const { title, text, motion, options, withdrawn } = contest;
+  const { title, text, motion, options, withdrawn, corrections, gone = [] } = contest;
   return (
     <>
       {isNamed && <h3>{title}</h3>}
       {amendment ? <Change amendment={amendment} /> : <Wording text={text ?? ''} />}
       {!motion && (
         <ul className="screen-options">
-          {options.map(({ name }, place) => !withdrawn.includes(place) && <li key={name}>{name}</li>)}
+          {options.map(
+            ({ name }, option) =>
+              !withdrawn.includes(option) && <li key={name}>{correctedName(corrections, place, option) ?? name}</li>,
+          )}
         </ul>
       )}
+      {gone.map(({ option, name, reason }) => (
+        <p key={option}>
+          {t('leftOut')} · {t('leftOutOf', { name: correctedName(corrections, place, option) ?? name, reason })}
+        </p>
+      ))}
       <p className="muted">{rule}</p>
     </>
   );
