@@ -69,14 +69,17 @@ const tablesOfForms: Plugin = {
   },
 };
 
-/** Each module gets a copy of the generated limits. They would otherwise be a chunk, which costs every visitor a line in the table of routes. */
+/** Each module gets a copy of the generated limits, and of three tiny modules. Each would otherwise be a chunk, which costs every visitor a line in the table of routes. */
 const copiesOfLimits: Plugin = {
   name: 'copies-of-limits',
   apply: 'build',
   enforce: 'pre',
   resolveId: {
-    filter: { id: /\/api\/limits$/ },
-    handler: (id, importer = '') => `${id}.ts?${importer.replace(/^.*\/src\/|\W/g, '')}`,
+    filter: { id: /\/(api\/limits|explainsLoss|roles|services\/ownRules)$/ },
+    async handler(id, importer = '') {
+      const found = await this.resolve(id, importer);
+      return found && `${found.id}?${importer.replace(/^.*\/src\/|\W/g, '')}`;
+    },
   },
 };
 

@@ -1,7 +1,8 @@
 import { screen } from '@testing-library/dom';
-import { afterEach, expect, it, vi } from 'vitest';
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { show } from '../pages/ruled/testing';
 import { ErrorBoundary } from './ErrorBoundary';
+import { reloadWhenOnline } from './reload';
 
 function Unloaded(): never {
   throw new TypeError('Failed to fetch dynamically imported module');
@@ -27,4 +28,16 @@ it.each([
     dispatchEvent(new Event('online'));
     expect(reload).toHaveBeenCalledTimes(reloads);
   });
+});
+
+it('puts off a reload for as long as the page objects to being left', () => {
+  const reload = vi.spyOn(location, 'reload').mockImplementation(() => undefined);
+  const object = (event: Event): void => event.preventDefault();
+  addEventListener('beforeunload', object);
+  onTestFinished(reloadWhenOnline());
+  dispatchEvent(new Event('online'));
+  expect(reload).not.toHaveBeenCalled();
+  removeEventListener('beforeunload', object);
+  dispatchEvent(new Event('online'));
+  expect(reload).toHaveBeenCalledOnce();
 });

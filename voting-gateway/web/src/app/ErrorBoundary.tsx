@@ -8,6 +8,8 @@ interface Props {
   children: ReactNode;
   /** Whether a reload would lose something, and so must be left to the user. */
   mustStay?: boolean;
+  /** Stands in for a part that the page can do without. */
+  fallback?: ReactNode;
 }
 
 interface State {
@@ -24,7 +26,8 @@ export class ErrorBoundary extends Component<Props, State> {
 
   override render(): ReactNode {
     const { failed } = this.state;
-    return failed ? <ErrorPage isUnloaded={failed === 'unloaded' && !this.props.mustStay} /> : this.props.children;
+    const { children, mustStay, fallback = <ErrorPage isUnloaded={failed === 'unloaded' && !mustStay} /> } = this.props;
+    return failed ? fallback : children;
   }
 }
 

@@ -15,7 +15,8 @@ export const isGatewayUp = (): Promise<boolean> => fetch(`${BASE}/version`).then
  * some browsers cache a failed module import for the lifetime of the page.
  */
 export function reloadWhenOnline(isSoon = performance.now() > JUST_LOADED_MS): () => void {
-  const reload = (): void => location.reload();
+  // A page that objects to being left, as one with an unsent ballot does, is asked again at the next poll.
+  const reload = (): unknown => dispatchEvent(new Event('beforeunload', { cancelable: true })) && location.reload();
   const poll = (): void => void isGatewayUp().then((isUp) => isUp && reload());
   const timer = setInterval(poll, isSoon ? POLL_MS : SLOW_POLL_MS);
   addEventListener('online', reload);

@@ -5,6 +5,7 @@
 import { lazy, type ReactNode, Suspense } from 'react';
 import type { Contest, Election } from 'voting-sdk/api/types';
 import { rulesOf } from 'voting-sdk/bylaws/rulesOf';
+import { ErrorBoundary } from '../../app/ErrorBoundary';
 import { withTexts } from '../../i18n/sections';
 import type { RemarksProps } from '../mistakes/Remarks';
 
@@ -37,9 +38,13 @@ export const QuestionTerms = (props: { election: Election; contest: Contest; isA
 export const Wording = ({ contest }: { contest: Contest }): ReactNode =>
   contest.text || contest.attachments?.length ? <Extra part="wording" contest={contest} /> : null;
 
-/** Corrections, and word of an election that this one replaces or that has replaced it. */
+/** Corrections, and word of an election that this one replaces or that has replaced it. They may come when no script can load. */
 export const Remarks = (props: RemarksProps): ReactNode =>
-  (props.of.corrections || props.of.replaces || props.of.replaced_by) && <Extra part="remarks" {...props} />;
+  (props.of.corrections || props.of.replaces || props.of.replaced_by) && (
+    <ErrorBoundary fallback={null}>
+      <Extra part="remarks" {...props} />
+    </ErrorBoundary>
+  );
 
 export interface CandidateProps {
   contest: Contest;

@@ -2,6 +2,7 @@ import { useEffect, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { currentContests } from 'voting-sdk/api/elections';
 import type { Problem } from 'voting-sdk/api/problem';
+import { ErrorBoundary } from '../../app/ErrorBoundary';
 import { useSession } from '../../session';
 import { Button } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
@@ -33,9 +34,10 @@ export function Review({ cast, dispatch, onCast, problemNotice, children, ...pap
   const problem = 'problem' in cast && cast.problem;
   const before = t(election.hasVoted ? 'vote.replaces' : election.revote === 'last-counts' ? 'vote.revote' : 'vote.once');
   const answers = currentContests(election).flatMap((contest, place) => (asked.includes(place) ? { contest, draft: draftOf(place) } : []));
+  const original = <Paper {...paper} />;
   return (
     <div className="stack-wide">
-      {election.corrections ? <Extra part="paper" {...paper} /> : <Paper {...paper} />}
+      <ErrorBoundary fallback={original}>{election.corrections ? <Extra part="paper" {...paper} /> : original}</ErrorBoundary>
       <Remarks of={election} isLater />
       {!problem ? (
         <div className="stack">

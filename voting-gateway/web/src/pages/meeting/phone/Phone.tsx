@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { enterWith } from 'voting-sdk/vote/enter';
 import { Link } from 'wouter';
+import { ErrorBoundary } from '../../../app/ErrorBoundary';
 import { wallet } from '../../../services/wallet';
 import { session, useAccount, useSession } from '../../../session';
 import { Page } from '../../../ui/Page';
@@ -62,11 +63,12 @@ function Visit() {
 
 function Own({ meeting, accountId, inbox }: { meeting: Meeting; accountId: string; inbox: Inbox }) {
   const seat = useOwnSeat(meeting.id, accountId, inbox);
+  // The seat outlives a part that fails to load, so its ballots are still sent.
   return (
-    <>
+    <ErrorBoundary>
       {meeting.phase === 'scheduled' && <Calls only={meeting.id} />}
       <MemberView seat={seat} meeting={meeting} code={session.linkCode()} stranger={<Entrance meeting={meeting} />} />
-    </>
+    </ErrorBoundary>
   );
 }
 

@@ -16,6 +16,12 @@ const loadAll = () =>
     import('../../vote/sealed/voting'),
     loadVoteResult(),
     loadTexts('result', chosenLocale()),
+    // A correction may come at any moment.
+    import('../../questions/Extra'),
+    import('../../mistakes/Remarks'),
+    import('../../mistakes/OptionCorrections'),
+    loadTexts('questions', chosenLocale()),
+    loadTexts('mistakes', chosenLocale()),
     // The SDK imports these when it signs a ballot or checks a receipt.
     import('voting-sdk/vote/open'),
     import('voting-sdk/ballot/definition'),
@@ -23,7 +29,7 @@ const loadAll = () =>
     import('voting-sdk/ballot/strict'),
   ]);
 
-/** Loads all of it. If that fails, it reloads the page as soon as the gateway answers. */
+/** Loads all of it. If that fails, it reloads the page as soon as the gateway answers and no ballot is unsent. */
 export function usePreloading(isNeeded = true): void {
   useEffect(() => {
     if (!isNeeded) return;

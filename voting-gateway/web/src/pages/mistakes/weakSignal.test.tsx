@@ -1,0 +1,42 @@
+/** A correction arrives over the live connection, but its scripts cannot load. */
+import { screen } from '@testing-library/dom';
+import { expect, it, vi } from 'vitest';
+import { Remarks } from '../elections/Extras';
+import { show } from '../ruled/testing';
+import { OptionWords } from '../vote/OptionWords';
+import { Review } from '../vote/Review';
+import { EMPTY } from '../vote/selection';
+import { contestOf } from '../vote/testing';
+
+vi.mock('../questions/Extra', () => {
+  throw new TypeError('Failed to fetch dynamically imported module');
+});
+vi.mock('../elections/Secrecy', () => ({ Secrecy: () => null }));
+vi.spyOn(console, 'error').mockImplementation(() => undefined);
+
+const corrections = [
+  { place: 'option', question: 0, option: 0, corrected: 'Rob' },
+  { place: 'option-description', question: 0, option: 0, corrected: 'Treasurer' },
+] as never;
+const contest = contestOf('Bob');
+
+it('keeps the ballot, and shows both names', async () => {
+  await show(
+    <>
+      <Remarks of={{ corrections }} />
+      <OptionWords contest={{ ...contest, corrections }} option={0} />
+    </>,
+  );
+  await screen.findByText('Bob → Rob');
+  expect(screen.queryByRole('heading')).toBeNull();
+});
+
+it('keeps the review', async () => {
+  const election = { contests: [contest], withdrawals: [], corrections } as never;
+  const actions = { dispatch: vi.fn(), onCast: vi.fn(), onChange: vi.fn() };
+  await show(
+    <Review election={election} asked={[0]} draftOf={() => ({ ...EMPTY, marks: [0] })} cast={{ at: 'idle' }} {...actions} />,
+  );
+  await screen.findByText('Bob');
+  screen.getByText('Cast my vote');
+});
