@@ -44,6 +44,13 @@ it('states a motion’s majority, and what an abstention does', () => {
   ]);
 });
 
+it('states a quorum that counts heads as one of voters', () => {
+  const quorum = (of: 'voters' | 'weight', isByHead: boolean) =>
+    linesOf(contestOf('Ada Bob', { by_head: isByHead, thresholds: { ...thresholds, quorum_percent: 60, quorum_of: of } }));
+  expect(quorum('weight', true)).toEqual(quorum('voters', true));
+  expect(quorum('weight', false)).not.toEqual(quorum('voters', false));
+});
+
 it('does not say that a tie fails where half is enough', () => {
   expect(linesOf(motion(1, 2)).join()).not.toContain('tie');
 });

@@ -22,6 +22,8 @@ export function RuleLines({ contest, withMethod, brief }: RuleLinesProps) {
   const share = useMajorityWords()(contest);
   const { method, options, thresholds, unranked, tie_order: order, motion } = contest;
   const { quorum_percent: percent, quorum_of: of, ties } = thresholds;
+  // This quorum follows the ballots, even if an older program has marked it as one of weight.
+  const turnout = of === 'weight' && !contest.by_head ? of : 'voters';
   const rules = rulesOf(contest);
   const names = options.map(({ name }) => name);
   const isCountedOnce = hasThresholds(method) && !rules.method;
@@ -40,7 +42,7 @@ export function RuleLines({ contest, withMethod, brief }: RuleLinesProps) {
           {needs} {ignoresBlank && t(motion ? 'noAbstentions' : 'noBlanks')}
         </li>
       )}
-      {percent > 0 && <li>{t(of === 'weight' ? 'quorum.weight' : 'quorum.voters', { percent })}</li>}
+      {percent > 0 && <li>{t(`quorum.${turnout}`, { percent })}</li>}
       {/* A multi-round count breaks most ties by earlier rounds. A motion's majority already says what a tie means. */}
       {((isCountedOnce && !brief) || fails || order) && !motion && !rules.ties && <li>{t(`ties.${tie}`)}</li>}
       {contest.order === 'drawn' && (order || rules.ties?.includes('listed')) && <li>{t('ties.order', { names: names.map(isolate).join(', ') })}</li>}
