@@ -8,7 +8,7 @@ use reqwest::Method;
 use serde_json::{Value, from_value, json};
 use voting_api::{
     NewNomination, NewPractice, NominationDecision, NominationStatus, NominationSupport, NominationWords, NomineeConsent,
-    RollSource,
+    RollSource, VoterFacts,
 };
 use voting_client::office::{Election, MemberImport};
 use voting_client::{Choice, Client, Draft, Nominations, Office, Question};
@@ -94,6 +94,10 @@ impl Club {
 
 async fn link_of(election: &Election, name: &str) -> String {
     election.invitations().await.unwrap().into_iter().find(|invitation| invitation.name.starts_with(name)).unwrap().link
+}
+
+fn named(name: &str) -> VoterFacts {
+    VoterFacts { name: Some(name.to_owned()), ..VoterFacts::default() }
 }
 
 fn link_in(mail: &str) -> &str {
@@ -235,7 +239,7 @@ async fn a_nomination_does_not_pass_on_with_a_member_number() {
     let election = club.call(Draft::new("Board"), json!({})).await;
     let proposal = from_value(json!({"post": 1, "label": "2", "proposer": "1"})).unwrap();
     let number = election.nominations().propose(&proposal).await.unwrap().number;
-    let rename = async |name: &str| election.correct_voter("2", &from_value(json!({"name": name})).unwrap()).await.unwrap();
+    let rename = async |name: &str| election.correct_voter("2", &named(name)).await.unwrap();
     let consent = NomineeConsent::new(true);
 
     rename("Tom Lee").await;
@@ -256,7 +260,7 @@ async fn somebody_who_takes_over_a_member_number_can_give_their_own_support() {
     let election = club.call(Draft::new("Board"), json!({"supporters": 2})).await;
     let number = club.stand(&election, "Ada").await;
     club.member(&election, "Ben").await.support(number, &NominationSupport::new(true)).await.unwrap();
-    election.correct_voter("2", &from_value(json!({"name": "Tom Lee"})).unwrap()).await.unwrap();
+    election.correct_voter("2", &named("Tom Lee")).await.unwrap();
 
     let tom = club.member(&election, "Tom").await;
     let seen = tom.show().await.unwrap().nominations.remove(0);

@@ -62,6 +62,7 @@ pub use source::{OpenError, Source, read};
 /// For `voting-core`, `voting-client`, the gateway and the command line only. It may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    #[cfg(feature = "tables")]
     pub use crate::ballots::names::is_same_name;
     pub use crate::ledger::{Choice, FirstPreferences, ReadsSelection};
 
