@@ -953,6 +953,34 @@ async fn a_declined_request_that_comes_back_is_reported_and_cannot_be_agreed_to(
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_lost_answer_in_a_vote_of_a_meeting_is_reported_and_can_be_confirmed() {
+    let club = Club::start().await;
+    let (_, created) = club.gateway.post("/meetings", Some(&club.olgas_token), json!({"title": "Spring", "secrecy": "open"})).await;
+    let id = created["id"].as_str().unwrap();
+    let meeting = club.olga.meeting(id.parse().unwrap());
+    meeting.roll().enrol_from_file_full(list(&[1, 2, 3])).await.unwrap();
+    meeting.announce_full().await.unwrap();
+    meeting.open_now().await.unwrap();
+    meeting.check_in_full("1").await.unwrap();
+    let chair = json!({"contests": [needing_majority("Chair")]});
+    let (_, asked) = club.gateway.post(&format!("/meetings/{id}/votes"), Some(&club.olgas_token), chair).await;
+    let vote = club.olga.election(asked["id"].as_str().unwrap().parse().unwrap());
+    club.gateway.post(&format!("/meetings/{id}/votes/{}/open", vote.id()), Some(&club.olgas_token), json!({})).await;
+    let second = club.administrator.election(vote.id());
+    let request = vote.request_withdrawal(0, 0, "Ill").await.unwrap().number;
+    let replica = club.replica(&vote).await;
+    second.decline_withdrawal(request).await.unwrap();
+    replica.take_over(club.store()).await;
+
+    assert_eq!(club.olga.outdated().await.unwrap().outdated.len(), 1, "the meeting's organiser is told");
+    assert_eq!(code(second.agree_to_withdrawal(request).await), "store_outdated");
+    let requests = CheckedData::new("requests".into(), Some(vote.id().to_string()));
+    assert!(club.olga.confirm_checked(&requests).await.unwrap().outdated.is_empty());
+    second.agree_to_withdrawal(request).await.unwrap();
+    club.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_old_link_tells_at_once_that_the_roll_of_the_replacement_is_lost() {
     let club = Club::start().await;
     let first = club.draft(&[1, 3]).await;

@@ -34,7 +34,7 @@ refusal-too-many-documents = a topic has at most { $most } documents; combine so
 refusal-time-passed = { $time } has passed; give a time in the future
 refusal-no-early-ballots = the meeting has dealt with this item, so it takes no early ballots: call it
 refusal-sides-fixed = this motion lists the answer against it first, so its votes would count for the wrong side: cancel this vote if it is open, and put the motion to a new vote
-refusal-needs-weights = the rules of `{ $title }` need its votes counted by weight: change them, or set up another vote
+refusal-needs-weights = the rules of `{ $title }` need its votes counted by weight: change them while it is a draft, or set up another vote
 refusal-not-alone = only a candidate who stands alone for one seat can be put as For or Against
 refusal-not-alone-or-rules = only a candidate who stands alone for one seat can be put as For or Against, and only under rules that set no limits, allow several offices and do not already let voters say no
 refusal-proxy-no-member = only members may hold proxies here
@@ -138,7 +138,7 @@ refusal-paper-sum = the votes add up to { $sum }, but the valid ballots give at 
 
 refusal-awaits-nominations = `{ $title }` is waiting for nominations: close them first, or fill the ballot yourself
 refusal-before-deadline = members have until { $time }: wait, or close nominations early
-refusal-nominee-left = { $name } is no longer on the roll, and only members may stand: refuse the nomination, or put them back on the roll; if they have only changed their name, add the former one to it on the roll
+refusal-nominee-left = { $name } is no longer on the roll, and only members may stand: refuse the nomination, or put them back on the roll; if only their name has changed, put both names on the roll
 refusal-nominee-left-group = { $name } is no longer in a group that may stand: refuse the nomination, or correct the member list
 refusal-close-nominations = close nominations first
 refusal-announce-while-nominating = nominations are open: close them, then announce the election

@@ -118,7 +118,7 @@ impl Access {
                 CodeOwner::Unknowable if is_named => return Err(Code::ElectionSecretMissing.into()),
                 // Its owner may be among those whom the store has lost.
                 CodeOwner::Nobody if is_named && self.may_tell_of_loss(election).await? => return Err(Code::StoreOutdated.into()),
-                // That goes by the last check, which may be older than the loss.
+                // `may_tell_of_loss` relies on the last check, which may be older than the loss.
                 CodeOwner::Nobody if is_named => Box::pin(self.rolls.check_earlier_code(election, code)).await?,
                 CodeOwner::Unknowable | CodeOwner::Nobody => {}
             }

@@ -660,8 +660,6 @@ impl ElectionsApi {
         Box::pin(self.add_lineage(&mut shown, election, caller)).await?;
         if managed {
             shown.differences = Box::pin(self.0.elections.draft_differences(election, may_export)).await;
-        }
-        if managed && may_export {
             shown.differences.extend(Box::pin(self.0.nominations.departed_nominees(election)).await);
         }
         Ok(Json(shown))

@@ -8,6 +8,7 @@ use voting_api::codes::Code;
 use voting_api::full::Fields;
 use voting_gateway_accounts::auth::caller::Caller;
 use voting_gateway_base::problem::Problem;
+use voting_gateway_ledger::ledger::members::roll_id;
 use voting_gateway_office::outdated::{self, Confirmer};
 use voting_gateway_rolls::proposals::Request;
 use voting_gateway_rolls::roll::{Repair, Repairing};
@@ -49,7 +50,12 @@ impl RepairsApi {
         }
         let (caller, election) = match &body.election_id {
             Some(id) => {
-                let (caller, election) = self.0.access.require_roll_manager(headers, id).await?;
+                // A request to withdraw belongs to one vote of a meeting, which has no roll of its own.
+                let (caller, election) = if body.topic == "requests" {
+                    self.0.access.require_manager(headers, id).await?
+                } else {
+                    self.0.access.require_roll_manager(headers, id).await?
+                };
                 (caller, Some(election.id()))
             }
             None => (self.0.access.require_any(headers, &[Role::Admin, Role::Organiser]).await?, None),
@@ -119,7 +125,8 @@ impl RepairsApi {
         let run = self.0.access.run_by_even_if_outdated(Some(caller)).await?;
         let mut shown = Fields::<OutdatedList> { outdated: Vec::new() }.build();
         for loss in losses::survey(&self.0).await? {
-            if loss.election.map_or(caller.is(Role::Admin), |id| run.has(id)) {
+            let owner = loss.election.map(|id| self.0.ledgers.chains().election(id).map_or(id, |known| roll_id(&known)));
+            if owner.map_or(caller.is(Role::Admin), |id| run.has(id)) {
                 shown.outdated.push(loss.describe());
             }
         }

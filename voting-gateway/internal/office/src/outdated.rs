@@ -45,6 +45,11 @@ pub async fn survey(rolls: &Rolls, ledgers: &Ledgers) -> Result<Vec<Loss>, Probl
     let owners = roll_owners(ledgers);
     for election in owners.iter().filter(|election| !ledgers.is_concluded(election)) {
         revisions.outdated(&Subject::all_of(Some(election.id()))).await?;
+        for vote in ledgers.votes_of(election) {
+            if matches!(vote.phase(), Phase::Open | Phase::Closed) {
+                revisions.outdated(&[Subject::of_requests(vote.id())]).await?;
+            }
+        }
         // Their links still lead here.
         for earlier in rolls.lineage().predecessors(election.id()) {
             rolls.outdated_parts(earlier.id()).await?;

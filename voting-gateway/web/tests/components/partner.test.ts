@@ -121,6 +121,12 @@ it('compares the words, and accepts losses only once they are read', async () =>
   await dialogCloses();
   await sees('The partner’s administrator accepted this');
 
+  election.standing = { ...CALM, is_stopped: true, alarms: [{ ...RESTORED, kind: 'vanished', losses: undefined }] };
+  await visit('/app/admin/partners');
+  await press('Accept the loss');
+  await sees('This server stops waiting for the election.', 'dialog');
+  election.standing = CALM;
+
   Object.assign(pairing, { shares_addresses: true, scrutineer: { name: 'Sam', email: 'sam@example.org' } });
   refuse('POST', '/partners/p1/end', 'invalid_pairing', 'this pairing has already ended');
   await visit('/app/admin/partners');

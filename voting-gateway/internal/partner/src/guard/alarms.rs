@@ -101,7 +101,7 @@ impl Alarms {
         }
     }
 
-    /// Adds an alarm in the place of any passing one of its kind.
+    /// Adds an alarm in place of any passing one of its kind.
     pub(super) fn supersede(&mut self, alarm: &Alarm) {
         self.0.retain(|known| !known.is_passing || known.shown.kind != alarm.shown.kind || known.shown.id == alarm.shown.id);
         self.raise(alarm);

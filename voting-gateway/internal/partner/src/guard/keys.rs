@@ -22,7 +22,7 @@ const BYTES_PER_CHECK: u64 = 8 << 20;
 const MAX_ELECTIONS: usize = 2_000;
 const NO_COPY: &str = "its continuous copy is not working, and it guards nothing without one";
 /// A copy of a run-off, a replacement or a by-election would not be linked to the earlier election, and only home knows which it is.
-const KEY_GONE: &str = "it no longer has a key for this election, which may have been held before a restore; \
+const KEY_GONE: &str = "it no longer has a key for this election, perhaps because it was held before a restore; \
                         to hold it anyway, delete the draft, and set it up again in the same way";
 
 impl Guard {

@@ -19,6 +19,9 @@ vi.mock('./service', async (original) => ({
       requests: [
         { number: 1, state: 'declined', name: 'Ada' },
         { number: 2, state: id === 'v' ? 'asked' : 'declined', name: 'Bob' },
+        // Cyd is out, although a second request is still open.
+        { number: 3, state: 'left-out', name: 'Cyd', contest: 0, option: 2 },
+        { number: 4, state: 'asked', name: 'Cyd', contest: 0, option: 2 },
       ],
     }),
   }),
@@ -68,5 +71,5 @@ it.each(STEPS)('warns of an unanswered withdrawal before %s', async (_, node, wo
   if (hasButton) fireEvent.click(await screen.findByRole('button'));
   await screen.findByText(words);
   screen.getByText('The request to withdraw Bob is still open');
-  expect(screen.queryByText(/withdraw Ada/)).toBeNull();
+  expect(screen.queryByText(/withdraw (Ada|Cyd)/)).toBeNull();
 });

@@ -7,7 +7,10 @@ import { withdrawalsQuery } from './service';
 
 export function useWaitingWithdrawals(id: string): WithdrawalRequest[] {
   const { data } = useQuery(withdrawalsQuery(id));
-  return data?.requests.filter(({ state }) => state === 'asked' || state === 'agreed') ?? [];
+  const requests = data?.requests ?? [];
+  const isOut = ({ contest, option }: WithdrawalRequest): boolean =>
+    requests.some((other) => other.state === 'left-out' && other.contest === contest && other.option === option);
+  return requests.filter((request) => (request.state === 'asked' || request.state === 'agreed') && !isOut(request));
 }
 
 interface UnansweredProps {

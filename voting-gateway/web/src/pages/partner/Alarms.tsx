@@ -40,16 +40,18 @@ function AlarmNotice({ alarm, title, onAccept }: { alarm: Alarm; title?: string 
   const region = useRegion();
   const { id, at, accepted_at: acceptedAt, can_accept: canAccept } = alarm;
   const awaitsDecision = canAccept && !acceptedAt;
+  const isLost = alarm.kind === 'vanished';
+  const past = t(isLost ? 'lost' : 'past');
   return (
-    <Notice tone={acceptedAt ? 'warning' : 'danger'} title={acceptedAt ? t('past') : title ? t('inVote', { title }) : t('stopped')}>
+    <Notice tone={acceptedAt ? 'warning' : 'danger'} title={acceptedAt ? past : title ? t('inVote', { title }) : t('stopped')}>
       <AlarmCause alarm={alarm} />
       {alarm.vote && <p>{t('oneVote')}</p>}
-      {awaitsDecision && <p>{t('ifAccepted')}</p>}
+      {awaitsDecision && !isLost && <p>{t('ifAccepted')}</p>}
       <p className="small">
         {t.rich('noticed', { time: () => <TimeText iso={at} /> })}{' '}
         {acceptedAt && t('accepted', { at: formatWithZone(acceptedAt, region) })}
       </p>
-      {awaitsDecision && onAccept && <Button onClick={() => onAccept(id)}>{t('accept')}</Button>}
+      {awaitsDecision && onAccept && <Button onClick={() => onAccept(id)}>{t(isLost ? 'acceptLoss' : 'accept')}</Button>}
     </Notice>
   );
 }

@@ -78,6 +78,8 @@ function Accept({ election: { id, title }, alarm, onLeave }: AcceptProps): React
   const queries = useQueryClient();
   const [isRead, setIsRead] = useState(false);
   const [wasTried, setWasTried] = useState(false);
+  const isLost = alarm.kind === 'vanished';
+  const consequence = alarm.losses ? 'losses' : alarm.kind === 'partner-restored' ? 'restored' : 'other';
   const refresh = (): Promise<void> => queries.invalidateQueries(pairingsQuery);
   const isReady = (): boolean => {
     setWasTried(true);
@@ -85,7 +87,7 @@ function Accept({ election: { id, title }, alarm, onLeave }: AcceptProps): React
   };
   return (
     <ActionDialog
-      title={t('title', { title })}
+      title={t(isLost ? 'lostTitle' : 'title', { title })}
       action={t('action')}
       isReady={isReady}
       run={() => acceptAlarm(id, alarm.id).then(refresh)}
@@ -94,7 +96,7 @@ function Accept({ election: { id, title }, alarm, onLeave }: AcceptProps): React
       onLeave={onLeave}
     >
       <AlarmCause alarm={alarm} />
-      <p>{t(alarm.losses ? 'losses' : alarm.kind === 'partner-restored' ? 'restored' : 'other')}</p>
+      <p>{t(isLost ? 'lost' : consequence)}</p>
       <p>{t('public')}</p>
       <CheckField label={t('read')} checked={isRead} onChange={setIsRead} />
       {wasTried && !isRead && <FieldError id="alarm-unread" text={t('unread')} />}
