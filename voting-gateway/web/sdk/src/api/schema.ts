@@ -7982,7 +7982,10 @@ export interface components {
             created_by: string;
             /** @description Description. */
             description: string;
-            /** @description How the draft of a replacement or a run-off differs from the earlier election. Only for those who run it. */
+            /**
+             * @description How the draft of a replacement or a run-off differs from the earlier election, and what else to check in a draft. Only for
+             *     those who run it.
+             */
             differences?: components["schemas"]["VoteDifference"][];
             /**
              * @description Present if the result would reveal how individuals voted. Such a result is not published automatically. Only organisers

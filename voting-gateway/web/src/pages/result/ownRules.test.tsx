@@ -51,7 +51,7 @@ it.each([
     { who, reason: { kind: 'condition' } },
     { who: { option: 2, name: 'Cyd' }, reason: { kind: 'maximum' } },
   ];
-  await show(<ContestView account={under(accountOf(options), {}, { passed_over: passed })} />, ['result']);
+  await show(<ContestView account={under(accountOf(options), {}, { passed_over: passed })} working={undefined} />, ['result']);
   expect((await screen.findByText('Too little support')).closest('tr')?.textContent).toContain('Bob');
   expect(screen.getByText('Passed over').closest('tr')?.textContent).toContain('Cyd');
 });
