@@ -1,1 +1,0 @@
-export{default}from"./chair.en-42568947.js"

@@ -1,1 +1,0 @@
-export{default}from"./count.en-42568947.js"

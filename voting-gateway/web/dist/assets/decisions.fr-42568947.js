@@ -1,1 +1,0 @@
-export{default}from"./decisions.en-42568947.js"

@@ -1,1 +1,0 @@
-export{default}from"./desk.en-42568947.js"

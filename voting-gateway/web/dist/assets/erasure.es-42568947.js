@@ -1,1 +1,0 @@
-export{default}from"./erasure.en-42568947.js"

@@ -1,1 +1,0 @@
-var e=({lost_from:e,restored_at:t},n)=>e!==void 0&&Date.parse(e)<=Date.parse(n)&&Date.parse(n)<=Date.parse(t);export{e as t};

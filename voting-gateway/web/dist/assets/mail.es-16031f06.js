@@ -1,0 +1,1 @@
+export{default}from"./mail.en-16031f06.js"

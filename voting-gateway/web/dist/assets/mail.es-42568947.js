@@ -1,1 +1,0 @@
-export{default}from"./mail.en-42568947.js"

@@ -1,1 +1,0 @@
-export{default}from"./mailServer.en-42568947.js"

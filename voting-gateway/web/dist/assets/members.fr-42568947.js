@@ -1,1 +1,0 @@
-export{default}from"./members.en-42568947.js"

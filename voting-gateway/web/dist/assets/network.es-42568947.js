@@ -1,1 +1,0 @@
-export{default}from"./network.en-42568947.js"

@@ -1,0 +1,1 @@
+export{default}from"./network.en-16031f06.js"

@@ -1,1 +1,0 @@
-export{default}from"./nominations.en-42568947.js"

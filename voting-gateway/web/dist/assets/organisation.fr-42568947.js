@@ -1,1 +1,0 @@
-export{default}from"./organisation.en-42568947.js"

@@ -1,1 +1,0 @@
-import{D as e,G as t,tt as n}from"./index-BFX3q4BS.js";var r=(r,i,a=!1)=>n({queryKey:[`sentences`,r,i,a],queryFn:()=>t(e.GET(`/elections/{id}/rules`,{params:{path:{id:r},query:{language:i}}}))});export{r as t};

@@ -1,1 +1,0 @@
-export{default}from"./paper.en-42568947.js"

@@ -1,0 +1,1 @@
+export{default}from"./paper.en-16031f06.js"

@@ -1,0 +1,1 @@
+export{default}from"./partners.en-16031f06.js"

@@ -1,1 +1,0 @@
-export{default}from"./partners.en-42568947.js"

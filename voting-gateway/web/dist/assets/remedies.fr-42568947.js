@@ -1,1 +1,0 @@
-export{default}from"./remedies.en-42568947.js"

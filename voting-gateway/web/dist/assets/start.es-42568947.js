@@ -1,1 +1,0 @@
-export{default}from"./start.en-42568947.js"

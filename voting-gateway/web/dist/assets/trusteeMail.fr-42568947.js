@@ -1,1 +1,0 @@
-export{default}from"./trusteeMail.en-42568947.js"

@@ -1,1 +1,0 @@
-import{o as e}from"./settings-DQmXCsdW.js";import{dt as t}from"./ballot-C71iAIZy.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};

@@ -1,1 +1,0 @@
-export{default}from"./webhooks.en-42568947.js"
