@@ -106,3 +106,13 @@ fn counting_by_head_warns_of_a_roll_without_weights_and_the_cancelled_vote_shows
     let shown = admin.line("meetings show Autumn").exits(0).stdout;
     assert!(shown.contains("cancelled") && !shown.contains("0 of 3"), "{shown}");
 }
+
+#[test]
+fn a_motion_that_a_tie_would_carry_gets_a_warning() {
+    let network = Network::start();
+    let admin = network.person("admin");
+    let warning = "even if as many vote against it as for it";
+    admin.line("elections create --title Dues --motion --majority 50%").exits(0).on_stderr(warning);
+    admin.line("meetings create --title Autumn").exits(0);
+    admin.line("meetings ask Autumn --title Dues --motion --majority 50% --later").exits(0).on_stderr(warning);
+}

@@ -130,6 +130,13 @@ fn cautions(rules: &str) -> Vec<String> {
 }
 
 #[test]
+fn a_year_beside_a_spreadsheets_number_for_a_date_gets_a_caution() {
+    let rules =
+        "ties = [{ lowest = 'joined' }, 'lot']\ncandidates = [{ name = 'Ada', joined = 2010 }, { name = 'Bob', joined = 36526 }]";
+    assert!(cautions(rules).concat().contains("“joined: 36526” like a date"));
+}
+
+#[test]
 fn a_gap_in_the_label_for_ties_gets_a_caution() {
     let ties = "ties = [{ lowest = 'born' }, 'lot']\ncandidates = [{ name = 'Ada', born = 1990 }";
     assert_eq!(cautions(&format!("{ties}]")), ["Anyone without the label “born” comes last in a tie. It is missing for Bob."]);

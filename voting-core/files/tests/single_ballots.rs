@@ -537,3 +537,20 @@ fn places_on_a_list_are_no_separate_votes() {
         assert_eq!(notes.contains("tells separate votes apart"), is_noted, "{notes}");
     }
 }
+
+#[test]
+fn a_slip_does_not_hide_that_people_have_the_votes_of_their_list() {
+    let text = "List,Candidate,Votes|Red,Ada,500|Red,Bob,500|Blue,Dan,300|Blue,Eve,300|Blue,Fay,300|Blue,Gus,301";
+    assert_has(&plain("method = 'dhondt'\nseats = 3", text).unwrap().1, "nearly everybody on a list has the same");
+}
+
+#[test]
+fn a_second_answer_in_the_report_of_a_video_call_is_named() {
+    let text = "User Name,User Email,Chair?|Kim,kim@example.org,Ada|Max,max@example.org,Bob|Kim,kim@example.org,Ada";
+    assert_has(&plain("", text).unwrap().1, "kim@example.org appears more than once");
+}
+
+#[test]
+fn totals_of_answers_are_known_with_a_zero_among_them() {
+    assert_has(&plain("", "Branch,Yes,No,Spoilt|North,200,100,2|East,42,88,0").unwrap_err(), "look like totals");
+}

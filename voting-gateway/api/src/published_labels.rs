@@ -63,6 +63,23 @@ pub fn note_on_unselected_values(bylaws: &Bylaws) -> Option<String> {
     }
 }
 
+/// Returns a sentence for each label that is published with values that no rule is about, as that of a maximum for one employer is.
+#[must_use]
+pub fn notes_on_spare_values(bylaws: &Bylaws) -> Vec<String> {
+    let mut labels = BTreeSet::new();
+    for (label, value) in bylaws.candidates.iter().flat_map(|candidate| &candidate.labels) {
+        let mut limits = bylaws.limits.iter().filter(|limit| is_same(&limit.label, label)).peekable();
+        let is_spare =
+            limits.peek().is_some() && limits.all(|limit| limit.value.as_deref().is_some_and(|own| !is_same(own, value)));
+        if is_spare && !has_other_use(bylaws, label) && !is_unselected(bylaws, label, value) {
+            labels.insert(label);
+        }
+    }
+    let note =
+        |label| format!("every candidate's `{label}` is published; delete the values that no rule is about if they are private");
+    labels.into_iter().map(note).collect()
+}
+
 /// Whether only reserved seats use a label, and none of them is for this value.
 fn is_unselected(bylaws: &Bylaws, label: &str, value: &str) -> bool {
     let limits: Vec<&Limit> = bylaws.limits.iter().filter(|limit| is_same(&limit.label, label)).collect();
@@ -138,6 +155,16 @@ mod tests {
         assert_eq!(format!("{dropped:?}"), r#"{"born": ["Ada"], "gender=man": ["Bob"]}"#);
         assert_eq!(bylaws.candidates, [Labelled::new("Ada").with("gender", "woman")]);
         assert!(drop_unneeded(&mut bylaws, &options()).is_empty());
+    }
+
+    #[test]
+    fn a_maximum_for_one_value_says_that_it_publishes_the_others() {
+        let mut bylaws = with_reserved_seat();
+        assert!(notes_on_spare_values(&bylaws).is_empty());
+        bylaws.limits = vec![Limit::at_most("gender", 1).only_for("man")];
+        assert!(notes_on_spare_values(&bylaws).concat().starts_with("every candidate's `gender` is published"));
+        bylaws.candidates.remove(0);
+        assert!(notes_on_spare_values(&bylaws).is_empty());
     }
 
     #[test]

@@ -290,4 +290,5 @@ sentence-caution-abstention = „{ $name }“ zählt wie jede andere Option: Sie
 sentence-caution-counts-as-list = „{ $name }“ zählt als Liste wie jede andere und kann Sitze gewinnen.
 sentence-caution-no-tie = Die Hälfte der Stimmen ist keine Mehrheit. Deshalb wird bei Stimmengleichheit niemand um eine Entscheidung gebeten. Soll eine Person entscheiden, entfernen Sie die Mehrheit.
 sentence-caution-tie-carries = Der Antrag ist auch bei Stimmengleichheit angenommen. Um das zu verhindern, verlangen Sie eine einfache Mehrheit.
+sentence-caution-year-and-day = { $one } sieht wie ein Jahr aus, { $other } wie ein Datum, das eine Tabellenkalkulation in eine Zahl verwandelt hat. Bei Stimmengleichheit werden sie als Zahlen verglichen.
 sentence-caution-more-no = Auch wer mehr Nein- als Ja-Stimmen hat, kann gewinnen. Das verhindert die Bedingung, dass mehr Ja- als Nein-Stimmen nötig sind (in einer Regeldatei: { $condition }).

@@ -290,4 +290,5 @@ sentence-caution-abstention = “{ $name }” counts like any other option: it c
 sentence-caution-counts-as-list = “{ $name }” counts as a list like any other, and can win seats.
 sentence-caution-no-tie = Half of the votes is no majority, so nobody will be asked to decide a tie. To let a person decide it, remove the majority.
 sentence-caution-tie-carries = The motion passes even if as many vote against it as for it. To prevent that, require a simple majority.
+sentence-caution-year-and-day = { $one } looks like a year, and { $other } like a date that a spreadsheet has turned into a number. Ties compare them as numbers.
 sentence-caution-more-no = A candidate with more no votes than yes votes can win. To prevent that, add the condition that a candidate needs more yes votes than no votes (in a rules file: { $condition }).

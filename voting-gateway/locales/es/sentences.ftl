@@ -290,4 +290,5 @@ sentence-caution-abstention = «{ $name }» cuenta como cualquier otra opción: 
 sentence-caution-counts-as-list = «{ $name }» cuenta como una lista más y puede obtener puestos.
 sentence-caution-no-tie = La mitad de los votos no es mayoría, así que no se pedirá a nadie que resuelva un empate. Para que lo resuelva una persona, quite la mayoría.
 sentence-caution-tie-carries = La moción se aprueba incluso con tantos votos en contra como a favor. Para evitarlo, exija mayoría simple.
+sentence-caution-year-and-day = { $one } parece un año, y { $other } una fecha que una hoja de cálculo ha convertido en número. En los empates se comparan como números.
 sentence-caution-more-no = Puede ganar una candidatura con más noes que síes. Para evitarlo, añada la condición de que hacen falta más síes que noes (en un archivo de reglas: { $condition }).

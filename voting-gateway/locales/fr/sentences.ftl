@@ -290,4 +290,5 @@ sentence-caution-abstention = « { $name } » compte comme toute autre option�
 sentence-caution-counts-as-list = « { $name } » compte comme une liste parmi les autres et peut obtenir des sièges.
 sentence-caution-no-tie = La moitié des voix n’est pas une majorité. Personne ne sera donc invité à trancher une égalité. Pour qu’une personne la tranche, retirez la majorité.
 sentence-caution-tie-carries = La motion est adoptée même à égalité des voix. Pour l’éviter, exigez la majorité simple.
+sentence-caution-year-and-day = { $one } ressemble à une année, et { $other } à une date qu’un tableur a convertie en nombre. En cas d’égalité, ces valeurs sont comparées comme des nombres.
 sentence-caution-more-no = Une candidature qui a plus de non que de oui peut l’emporter. Pour l’éviter, ajoutez la condition qu’il faut plus de oui que de non (dans un fichier de règles : { $condition }).

@@ -106,9 +106,12 @@ pub(super) fn note_public_rankings(election: &ParsedElection, out: &Output) {
 
 /// Warns of own rules that are valid, but may not do what their author means.
 pub(super) fn warn_of_rules(election: &ParsedElection, out: &Output) {
-    for (contest, shown) in election.contests.iter().zip(&election.full.contests) {
+    let terms = election.full.terms().unwrap_or_default();
+    for (at, (contest, shown)) in election.contests.iter().zip(&election.full.contests).enumerate() {
         let bylaws = shown.bylaws().unwrap_or_default();
-        for caution in bylaws.cautions(contest) {
+        let mut contest = contest.clone();
+        contest.thresholds = terms.question(at).complete(contest.thresholds);
+        for caution in bylaws.cautions(&contest) {
             out.warn(format!("{}: {caution}", contest.title));
         }
     }

@@ -8,6 +8,7 @@ use voting_client::api::motions::put_in_order;
 use voting_client::api::{ForAgainst, SecrecyRule, TimingRule, VoteObstacle, VoteTime};
 use voting_client::meeting::MeetingChanges;
 use voting_client::office::{DEFAULT_PATIENCE, Meeting, MeetingVote};
+use voting_core::count::RequiredMajority;
 use voting_core::count::bylaws::{Bar, Bylaws};
 use voting_core::election::{Contest, CountMethodId, Phase, RevoteRule};
 
@@ -286,6 +287,12 @@ fn cautions(vote: &NewVote) -> Vec<String> {
         contest.seats = new.seats.unwrap_or(1);
         if let Some(reopen) = new.reopen {
             contest.thresholds = contest.thresholds.with_reopen(reopen);
+        }
+        if let Some(Ok(majority)) = new.required_majority.map(RequiredMajority::try_from) {
+            contest.thresholds = contest.thresholds.with_required(majority);
+        }
+        if new.motion == Some(true) {
+            contest.thresholds = contest.thresholds.as_motion();
         }
         cautions.extend(Bylaws::none().cautions(&contest).iter().map(|caution| format!("{}: {caution}", new.title)));
     }

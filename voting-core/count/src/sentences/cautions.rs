@@ -1,5 +1,7 @@
 //! Points organisers to rules that are allowed, but may not do what they expect.
 
+use std::ops::RangeInclusive;
+
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
 
@@ -13,6 +15,9 @@ use crate::{Comparison, CountMethodId, MajorityBase, Role};
 const MAX_CAUTIONS: usize = 10;
 /// Shorter words are codes, such as `F` and `M`, which differ by one letter on purpose.
 const MIN_LETTERS: usize = 3;
+const YEARS: RangeInclusive<u32> = 1900..=2100;
+/// The numbers by which spreadsheets store the dates from 1927 to 2064.
+const SPREADSHEET_DAYS: RangeInclusive<u32> = 10_000..=60_000;
 /// What people write to say that there is no value, in lower case.
 const NO_VALUE: [&str; 17] = [
     "-",
@@ -103,6 +108,15 @@ impl Context<'_> {
             let without = self.without(label);
             if !without.is_empty() && !self.values(label).is_empty() {
                 cautions.push(Sentence::new("caution-last-in-ties").with("label", label.as_str()).with("names", some_of(without)));
+            }
+            let value_among = |range: RangeInclusive<u32>| {
+                self.values(label)
+                    .into_iter()
+                    .map(|(value, _)| value)
+                    .find(|value| value.parse().is_ok_and(|number| range.contains(&number)))
+            };
+            if let (Some(year), Some(day)) = (value_among(YEARS), value_among(SPREADSHEET_DAYS)) {
+                cautions.push(Sentence::new("caution-year-and-day").with("one", tag(label, year)).with("other", tag(label, day)));
             }
         }
         cautions

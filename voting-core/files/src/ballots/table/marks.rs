@@ -37,7 +37,10 @@ pub(super) fn candidates(
     best: Option<Best>,
 ) -> Result<BallotFile, ReadError> {
     let line = rows.plan.head_line.max(1);
-    let cells = rows.survey.cells(options, best, line)?;
+    let cells = rows.survey.cells(options, best, line).map_err(|error| {
+        // A 0 among the totals of answers makes them look like scores.
+        if has_answers(columns) && rows.survey.highest > columns.len() as u64 { totals_in_rows() } else { error }
+    })?;
     let reading = reading(rows, columns, cells, options, best)?;
     let standing = select_candidates(rows, columns, options, matches!(cells, Cells::Ranks | Cells::RanksOrZero))?;
     let are_ticks = rows.survey.has_ticks && !rows.survey.has_numbers;
@@ -125,8 +128,7 @@ fn reading(
 ) -> Result<Option<Note>, ReadError> {
     let survey = rows.survey;
     let is_approval = options.method.is_some_and(CountMethodId::counts_approvals);
-    let has_answers = columns.iter().filter(|column| side(&column.name).is_some()).count() > 1;
-    let may_be_totals = has_answers || (survey.rows == 1 && options.candidate_columns.is_empty());
+    let may_be_totals = has_answers(columns) || (survey.rows == 1 && options.candidate_columns.is_empty());
     match (cells, best) {
         (Cells::Scores, Some(Best::Lowest)) => Err(scores_from_the_lowest()),
         (Cells::Scores | Cells::Ticks, _) if survey.has_ticks => survey.ticks.note(),
@@ -153,6 +155,11 @@ fn reading(
             Ok(Some(survey.direction.note()))
         }
     }
+}
+
+/// Whether the columns are those of `Yes` and `No`, rather than of candidates.
+fn has_answers(columns: &[Column]) -> bool {
+    columns.iter().filter(|column| side(&column.name).is_some()).count() > 1
 }
 
 pub(super) fn best_note(best: Best) -> Note {

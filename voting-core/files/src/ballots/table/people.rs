@@ -297,7 +297,8 @@ impl<'a> Columns<'a> {
             let is_the_list = LIST_ALONE.contains(&text.as_str()) || (is_own_row && with_own_row.len() > 1);
             if (is_the_list || speaks_of_ballots(&name)) && !is_pool(&name) && !account.is_listed(&name) {
                 let what = format!("`{}` would be counted as a person", clip(&name));
-                let advice = "give one total for each list, or rename it if it is a person";
+                let advice = "rename it if it is a person; otherwise give one total for each list, without a rule on the ballot, and list \
+                              the people in a table of labels, in the order in which they take the seats";
                 return Err(ReadError::new(Reason::Wrong, what, advice).at(row.line()));
             }
             if is_own_row && !account.is_listed(&name) {

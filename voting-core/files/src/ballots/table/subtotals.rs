@@ -630,18 +630,26 @@ impl Subtotals {
     /// Doubts a table in which everybody on a list has the same votes. Those may be the list's own, which adding up would multiply.
     fn settle_equal_people(&self) -> Result<Option<String>, ReadError> {
         let mut shared = Vec::new();
+        let mut people = 0;
+        let mut exceptions = 0;
         for list in self.by_list.values().filter(|list| list.by_name.len() > 1) {
-            let votes = list.votes / list.by_name.len() as u64;
-            if list.by_name.values().any(|own| *own != votes) {
-                return Ok(None);
-            }
-            shared.push(votes);
+            let mut votes: Vec<u64> = list.by_name.values().copied().collect();
+            votes.sort_unstable();
+            let usual = votes[votes.len() / 2];
+            people += votes.len();
+            exceptions += votes.iter().filter(|own| **own != usual).count();
+            shared.push(usual);
         }
-        if shared.len() < 2 && shared.iter().all(|votes| *votes < MIN_UNLIKELY_VOTES) {
+        let are_few = shared.iter().all(|votes| *votes < MIN_UNLIKELY_VOTES);
+        let advice = "if they are the list's own votes, give one row for each list, and its people in a table of labels";
+        // One exception may be a slip.
+        if exceptions == 1 && people > MIN_UNLIKELY_NAMES && !are_few {
+            return Ok(Some(format!("nearly everybody on a list has the same number of votes, and these are added up; {advice}")));
+        }
+        if exceptions > 0 || (shared.len() < 2 && are_few) {
             return Ok(None);
         }
         let what = "everybody on a list has the same number of votes, and these are added up for the list";
-        let advice = "if they are the list's own votes, give one row for each list, and its people in a table of labels";
         // Multiplying all lists by the same number moves no seat.
         let lengths = || self.by_list.values().map(|list| list.by_name.len());
         if lengths().min() == lengths().max() {
