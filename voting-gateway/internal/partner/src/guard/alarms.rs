@@ -55,7 +55,7 @@ impl Alarm {
     pub(super) fn of_absence(last: &[u8], now: Timestamp) -> Self {
         let mut alarm = Self::new(GuardAlarmKind::Vanished, &[b"after ", last].concat(), now).passing(true);
         alarm.shown.can_accept = true;
-        alarm.shown.detail += " Unless a newer backup brings it back, it is lost, and the partner's administrator can accept that.";
+        alarm.shown.detail += " Unless a newer backup brings it back, it is lost.";
         alarm
     }
 

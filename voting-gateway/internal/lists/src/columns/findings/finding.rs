@@ -187,7 +187,10 @@ impl fmt::Display for Finding {
                 "the column `{value}` is read as weights ({other}): check that these are votes, and not kg, money, years or serial numbers"
             ),
             Kind::WeightsMixed => {
-                write!(f, "only some weights in `{value}` are percentages ({other}), and `25%` is read as 25: write them all alike")
+                write!(
+                    f,
+                    "`{value}` has both percentages and plain numbers ({other}), and `25%` is read as 25: write them all alike"
+                )
             }
             Kind::WeightsSum => write!(f, "the last row has as much weight as all the others, so it may be their total: {other}"),
             Kind::NumberColumn => {
