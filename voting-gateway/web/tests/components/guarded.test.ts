@@ -83,6 +83,32 @@ it('shows alarms first, then objections and each vote, and only with the pass', 
   expect(shownText()).toMatch(/2030.*Objections were possible until then.*contact Chess Club/);
 });
 
+it('promises no result of an election that home has lost, unless a backup has brought it back', async () => {
+  const alarm = { id: 'a', kind: 'vanished', at: AT, detail: '', can_accept: true, accepted_at: '2030-05-01T11:00:00Z' };
+  const guarded = {
+    ...ABOUT,
+    id: ID,
+    phase: 'open',
+    partner_name: 'Rowing Club',
+    key: '22'.repeat(32),
+    followed_until: AT,
+    roll_size: 9,
+    roll_extensions: [],
+    standing: { is_stopped: false, alarms: [alarm], objections: 0, notices: { told: 2, members: 9 } },
+    counts: [{ id: ID, title: 'Dues', phase: 'open', voted: 2 }],
+  };
+  intercept('GET', `/guarded/${ID}`, () => Response.json(guarded));
+  await visit(`/app/guarded/${ID}`);
+  await sees('There is no result, because the server of Chess Club no longer has this vote.');
+  expect(shownText()).not.toMatch(/will appear|publishes|when voting ends/);
+  expect(all('.chip-open')).toEqual([]);
+
+  guarded.followed_until = '2030-05-01T12:00:00Z';
+  await visit(`/app/guarded/${ID}`);
+  await sees('The result will appear here');
+  await sees('Open', '.page-head');
+});
+
 it('says how many were told and until when, which sum is alarming, and that the meeting was cancelled', async () => {
   const sum = { question: 'Dues', within: ['Founders'], outside: [], ballots: 3, people: 1, struck: 4, replaced: 0 };
   const alarm = {

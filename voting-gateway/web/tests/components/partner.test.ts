@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import type { Election, Schemas } from 'voting-sdk/api/types';
 import {
+  all,
   allByLabel,
   allByRole,
   alter,
@@ -125,6 +126,11 @@ it('compares the words, and accepts losses only once they are read', async () =>
   await visit('/app/admin/partners');
   await press('Accept the loss');
   await sees('This server stops waiting for the election.', 'dialog');
+  expect(shownText()).not.toContain('beside the result');
+  election.standing = { ...CALM, alarms: [{ ...RESTORED, kind: 'vanished', losses: undefined, accepted_at: AT }] };
+  await visit('/app/admin/partners');
+  await sees('The voting server lost this election');
+  expect(all('.chip-open')).toEqual([]);
   election.standing = CALM;
 
   Object.assign(pairing, { shares_addresses: true, scrutineer: { name: 'Sam', email: 'sam@example.org' } });

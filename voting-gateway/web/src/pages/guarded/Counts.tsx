@@ -20,7 +20,7 @@ import { PostsWithoutVote, Sentences, useSentence } from '../result/Sentences';
 import { UnitsNote } from '../result/UnitsNote';
 import { useCorrectedNames } from '../result/useNames';
 import { Summary, Verdict } from '../result/Verdict';
-import type { GuardedCount, GuardedElection, GuardedItem } from './service';
+import { type GuardedCount, type GuardedElection, type GuardedItem, isLost } from './service';
 
 /** Whether a run-off may have followed. It would be an election of its own, which a partner cannot tie to this one. */
 const leavesOpen = (account: Account): boolean =>
@@ -33,6 +33,7 @@ export function ElectionCount({ guarded, rules }: { guarded: GuardedElection; ru
   const [count] = guarded.counts;
   if (!count) return null;
   const { phase, result, voted } = count;
+  const isPending = !result && !isCancelled(phase) && !isLost(guarded);
   const accounts = result?.accounts?.map((account) => corrected(account, election && withTextsOf(election, account))) ?? [];
   return (
     <>
@@ -40,7 +41,7 @@ export function ElectionCount({ guarded, rules }: { guarded: GuardedElection; ru
         <h2 id="count">{t('title', { partner: guarded.partner_name })}</h2>
         <PostsWithoutVote posts={result?.posts_without_vote} />
         {result ? <Sentences accounts={accounts} /> : <NoResult count={count} guarded={guarded} />}
-        {!isCancelled(phase) && !result && <SecrecyNotice warning={count.warning} contests={election?.contests} />}
+        {isPending && <SecrecyNotice warning={count.warning} contests={election?.contests} />}
         {accounts.some(leavesOpen) && <p>{t('runOffElsewhere')}</p>}
         {result && election && <UnitsNote election={election} />}
         <ReplacedElsewhere voters={result?.replaced_elsewhere} />
@@ -172,9 +173,11 @@ function Figures({ accounts, count, outcomes }: FiguresProps): ReactNode {
   });
 }
 
-function NoResult({ count: { id, phase }, guarded: { standing, home_name: home, partner_name: partner } }: CountProps): ReactNode {
+function NoResult({ count: { id, phase }, guarded }: CountProps): ReactNode {
   const t = useTranslations('guarded.count');
+  const { standing, home_name: home, partner_name: partner } = guarded;
   if (isCancelled(phase)) return <p>{t('cancelled')}</p>;
   if (refuses(standing, id)) return <p>{t('stopped', { partner })}</p>;
+  if (isLost(guarded)) return <p>{t('lost', { home })}</p>;
   return <p>{t(phase === 'tallied' ? 'held' : isOver(phase) ? 'closed' : 'open', { home })}</p>;
 }

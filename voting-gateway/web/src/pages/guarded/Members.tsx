@@ -7,7 +7,7 @@ import { Ruled } from '../elections/Extras';
 import { RollExtensions } from '../elections/RollExtensions';
 import { isNobodyTold } from '../partner/service';
 import { Told } from '../partner/Told';
-import type { GuardedElection } from './service';
+import { type GuardedElection, isLost } from './service';
 
 /** Why a voter is not told. */
 const GAPS = ['unapproved', 'unlisted', 'without_address'] as const;
@@ -29,7 +29,7 @@ export function Objections({ guarded }: { guarded: GuardedElection }): ReactNode
           <Told name={partner} standing={standing} />
         </p>
       </Section>
-      {isVoting && <p>{t(guarded.is_meeting ? 'when.meeting' : 'when.election', { partner })}</p>}
+      {isVoting && !isLost(guarded) && <p>{t(guarded.is_meeting ? 'when.meeting' : 'when.election', { partner })}</p>}
       {objections > 0 && <p>{t('objectionsStay')}</p>}
       {erasedAt && <p>{t('turnTo', { home })}</p>}
       {telling && GAPS.map((gap) => telling[gap] > 0 && <p key={gap}>{t(`gaps.${gap}`, { count: telling[gap], partner })}</p>)}

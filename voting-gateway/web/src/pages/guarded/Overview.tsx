@@ -17,7 +17,7 @@ import { CheckBallot } from './CheckBallot';
 import { ElectionCount, MeetingCounts } from './Counts';
 import { Evidence, Technical } from './Evidence';
 import { Objections, Roll } from './Members';
-import { type GuardedElection, getRules, guardedQuery } from './service';
+import { type GuardedElection, getRules, guardedQuery, isLost } from './service';
 import { Found } from './visit';
 
 export default function Overview(): ReactNode {
@@ -52,9 +52,10 @@ function Guarded({ guarded }: { guarded: GuardedElection }): ReactNode {
   return (
     <Page
       title={rules.data ? translated(rules.data, locale).title : guarded.title}
-      lead={t('lead', { meeting: String(isMeeting), home, partner })}
+      lead={t(isLost(guarded) ? 'lostLead' : 'lead', { meeting: String(isMeeting), home, partner })}
       over={
-        !isMeeting && (
+        !isMeeting &&
+        !isLost(guarded) && (
           <div>
             <PhaseChip phase={phase} />
           </div>

@@ -49,3 +49,9 @@ export const getList = (id: string, code: string): Promise<ScrutinyList> =>
 
 export const approveList = (id: string, code: string, version: string): Promise<ScrutinyList> =>
   responseBody(publicApi.POST('/guarded/{id}/list/approval', { ...at(id), body: { code, version } }));
+
+/** Whether home no longer knows the election. An accepted alarm stays if a backup brings it back, but its history then grows again. */
+export const isLost = ({ standing, followed_until: until }: GuardedElection): boolean =>
+  standing.alarms.some(
+    ({ kind, accepted_at: acceptedAt }) => kind === 'vanished' && (!acceptedAt || Date.parse(until) <= Date.parse(acceptedAt)),
+  );

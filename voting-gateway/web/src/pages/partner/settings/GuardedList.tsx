@@ -44,6 +44,8 @@ function Row({ election, canAccept }: { election: Guarded; canAccept: boolean })
   const { title, phase, page, standing } = election;
   const [asked, setAsked] = useState<string | null>(null);
   const alarm = standing.alarms.find(({ id }) => id === asked);
+  // The phase is only the last one that the partner saw.
+  const wasLost = standing.alarms.some(({ kind }) => kind === 'vanished');
   const facts = [
     standing.notices && t('told', { told: standing.notices.told, members: standing.notices.members }),
     standing.objections !== undefined && t('objections', { count: standing.objections }),
@@ -57,7 +59,7 @@ function Row({ election, canAccept }: { election: Guarded; canAccept: boolean })
           <a href={page} target="_blank" rel="noreferrer">
             {title || t('untitled')}
           </a>
-          <PhaseChip phase={phase} />
+          {(!wasLost || isFinished(election)) && <PhaseChip phase={phase} />}
         </div>
         {facts.length > 0 && <p className="small muted">{facts.join(' ')}</p>}
         <Alarms standing={standing} onAccept={canAccept ? setAsked : undefined} />
@@ -97,7 +99,7 @@ function Accept({ election: { id, title }, alarm, onLeave }: AcceptProps): React
     >
       <AlarmCause alarm={alarm} />
       <p>{t(isLost ? 'lost' : consequence)}</p>
-      <p>{t('public')}</p>
+      <p>{t(isLost ? 'lostPublic' : 'public')}</p>
       <CheckField label={t('read')} checked={isRead} onChange={setIsRead} />
       {wasTried && !isRead && <FieldError id="alarm-unread" text={t('unread')} />}
     </ActionDialog>
