@@ -197,6 +197,25 @@ it('tells only those who voted early that a cancelled vote has set their ballot 
   await gone(() => allByText('does not count'));
 });
 
+it('unfolds each correction of a motion whose ballot is on screen', async () => {
+  const { path, post, motion, checkIn } = await announce();
+  await post('/open');
+  await checkIn('alice');
+  const boat = await motion('Boat', 'now');
+  await signIn('alice');
+  await visit(path);
+  await user.click(await find('radio', 'For'));
+  const correct = (corrected: string) =>
+    api('POST', `/elections/${boat}/corrections`, { place: 'question-text', question: 0, corrected });
+  await correct('We buy a Coat.');
+  await sees('We buy a Coat.');
+  await sees(/should read .*Coat/, 'details[open]');
+  await toggle('Correction');
+  await correct('We buy a Goat.');
+  await sees('We buy a Goat.');
+  await sees(/should read .*Goat/, 'details[open]');
+});
+
 it('follows an amendment, asks again for a ballot that it set aside, and shows the casting vote', async () => {
   const { path, post, motion, checkIn } = await announce({ rules: { casting_vote: true } });
   const boat = await motion('Boat', 'ahead');

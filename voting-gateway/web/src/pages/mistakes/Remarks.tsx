@@ -18,13 +18,15 @@ export interface RemarksProps {
   question?: number;
   /** The texts of a ballot that is cast without a review. The originals are folded if it has the corrected words. */
   shown?: (string | undefined)[];
+  /** Whether that ballot decides a motion. */
+  hasMotion?: boolean;
   /** Leaves out what concerns the whole election, because an earlier page has said it. */
   isLater?: boolean;
   /** Lines without a box, for the projector. */
   isPlain?: boolean;
 }
 
-export default function Remarks({ of, question, shown, isLater = false, isPlain = false }: RemarksProps) {
+export default function Remarks({ of, question, shown, hasMotion = false, isLater = false, isPlain = false }: RemarksProps) {
   const t = useTranslations('mistakes.correction');
   const isHere = ({ question: its }: Correction): boolean =>
     question === undefined || (its === undefined ? !isLater : its === question);
@@ -33,14 +35,15 @@ export default function Remarks({ of, question, shown, isLater = false, isPlain 
   const corrections = all.filter(({ carried_from: origin }) => !all.some(({ election_id: id }) => id === origin));
   if (isPlain) return <CorrectionLines corrections={corrections} />;
   const texts = question === undefined ? shown : textsOf(of, question);
-  // A changed name decides whom a vote is for, so the voter must see the original once. Here no review follows to show it.
-  const hasUnseenName = shown !== undefined && corrections.some(isOfName);
+  // A name or a motion's wording decides what a vote is for, so the voter must see the change once. Here no review follows to show it.
+  const mustBeSeen = shown !== undefined && (hasMotion || corrections.some(isOfName));
   return (
     <>
       {of.replaced_by && <Replaced id={of.id} by={of.replaced_by} />}
       {of.replaces && !isLater && <Replaces earlier={of.replaces} isDue={canVote({ standing: of.standing }) && !of.hasVoted} />}
       {corrections.length > 0 && texts && (
-        <details className="more" open={hasUnseenName || !showsAll(texts, corrections)}>
+        // The key unfolds it again for a further correction, if the voter has folded it.
+        <details key={corrections.length} className="more" open={mustBeSeen || !showsAll(texts, corrections)}>
           <summary>{t('title', { count: corrections.length })}</summary>
           <CorrectionLines corrections={corrections} />
         </details>

@@ -116,7 +116,7 @@ export function VoteBody({ seat, meeting, standing, isStale, vote, losses }: Vot
         isMeeting
       />
       <Suspense>
-        <Remarks of={correctionsOf(meeting, [vote.id])} shown={shown} />
+        <Remarks of={correctionsOf(meeting, [vote.id])} shown={shown} hasMotion={ballot?.contests.some(({ motion }) => motion)} />
       </Suspense>
       {amendment && (
         <div className="stack-tight">
