@@ -89,7 +89,7 @@ test('two people leave out who has died, voters are told on the ballot, and the 
   await chair.getByText('Ada is left out of the count.').first().waitFor();
 
   // The ballot shows the withdrawal without a reload, and clears the choice.
-  await bob.getByText('Can no longer be elected: “Ada has died & is missed”').waitFor();
+  await bob.getByRole('alert').getByText('Can no longer be elected: “Ada has died & is missed”').waitFor();
   const gone = bob.getByRole('radio', { name: /^Ada/ });
   assert.deepEqual([await gone.isDisabled(), await gone.isChecked()], [true, false]);
   await audit(bob, 'a ballot with a candidate who was left out');

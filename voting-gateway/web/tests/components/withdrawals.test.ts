@@ -1,6 +1,7 @@
 // A candidate withdraws while a voter's page cannot hear of it. The gateway could not refuse a sealed ballot for them.
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Election } from 'voting-sdk/api/types';
+import { DOUBLE_TAP_MS } from '../../src/pages/vote/doubleTap';
 import {
   allByText,
   alter,
@@ -52,7 +53,8 @@ async function chooseBob(id: string): Promise<void> {
 }
 
 async function isAskedAgain(): Promise<void> {
-  await sees('Can no longer be elected: “Moved away”');
+  await sees('Bob', '[role=alert]');
+  await sees('Can no longer be elected: “Moved away”', '[role=alert]');
   await find('button', 'Continue');
 }
 
@@ -63,6 +65,24 @@ it('learns of a withdrawal on entering the review, without a live update', async
   withdrawBob(id);
   await press('Continue');
   await isAskedAgain();
+});
+
+it('counts only those who still stand, and goes on with the rest of a ranking', async () => {
+  const options = CANDIDATES.candidates.map((name) => ({ name }));
+  const id = await openElection('Ranked meanwhile', { contests: [{ title: 'Chair', method: 'instant-runoff', options }] });
+  watchLive(id, true);
+  await openBallot('alice', id);
+  await press(/Bob/);
+  await press(/Cyd/);
+  await sees('2 of 3 ranked.');
+  withdrawBob(id);
+  await press('Continue');
+  await isAskedAgain();
+  await sees('1 of 2 ranked.');
+  // The question has only just come back, and would take a press for half of a double tap.
+  await new Promise((resolve) => setTimeout(resolve, DOUBLE_TAP_MS));
+  await review();
+  await sees(/Cyd/, '.paper');
 });
 
 it('asks again if the connection was lost, although it is back', async () => {

@@ -1,7 +1,7 @@
 import { useRef, useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Receipt } from 'voting-sdk/api/types';
-import { normalizeCode } from 'voting-sdk/ballot';
+import { normalizeCode } from 'voting-sdk/ballot/code';
 import { parseReceipt } from 'voting-sdk/vote/receipts';
 import { Button } from '../../ui/Button';
 import { Details } from '../../ui/Details';

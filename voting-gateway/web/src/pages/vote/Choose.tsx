@@ -33,7 +33,7 @@ export function Choose({ contest, draft, onChange, onContinue, children }: Choos
     if (issue === null) return onContinue();
     setChecked(true);
     // Focus after the error has rendered, so that screen readers read it with the question.
-    requestAnimationFrame(() => form.current?.querySelector<HTMLElement>('fieldset input, fieldset select, fieldset button')?.focus());
+    requestAnimationFrame(() => form.current?.querySelector<HTMLElement>('input, select, button')?.focus());
   };
 
   return (

@@ -10,7 +10,7 @@ import type { OptionsProps } from './optionsProps';
 import { RankOptions } from './RankOptions';
 import { ScoreOptions } from './ScoreOptions';
 import { formOf } from 'voting-sdk/ballot/form';
-import { EMPTY, hasYesAndNo, numChosen, type Issue } from './selection';
+import { EMPTY, hasYesAndNo, mostChosen, numChosen, type Issue } from './selection';
 import { useRule } from './words';
 
 interface ContestFieldProps extends Omit<OptionsProps, 'isHidden'> {
@@ -31,7 +31,8 @@ function ignoreEnter(event: KeyboardEvent): void {
 
 /** The wheel would change a number that has the focus, where the voter means to scroll. */
 function ignoreWheel({ target }: WheelEvent): void {
-  if (target instanceof HTMLInputElement && target.type === 'number') target.blur();
+  const input = target as HTMLInputElement;
+  if (input.type === 'number') input.blur();
 }
 
 /** The options of a question: a fieldset whose legend is the question. One sentence leads to the names, and the rules follow them. */
@@ -44,7 +45,7 @@ export function ContestField({ contest, draft, issue, onChange }: ContestFieldPr
   const Options = OPTIONS[form];
   const isOwn = hasOwnBallot(contest);
   const count = numChosen(contest, draft);
-  const isHidden = (option: number): boolean => wanted !== '' && !plain(contest.options[option]?.name ?? '').includes(plain(wanted.trim()));
+  const isHidden = (option: number): boolean => !plain(contest.options[option]?.name ?? '').includes(plain(wanted.trim()));
   const props = { contest, draft, onChange, isHidden };
   return (
     <fieldset className={`contest${issue ? ' has-issue' : ''}`} aria-describedby={`${id} ${id}-rule${issue ? ` ${id}-issue` : ''}`} onKeyDown={ignoreEnter} onWheel={ignoreWheel}>
@@ -56,7 +57,7 @@ export function ContestField({ contest, draft, issue, onChange }: ContestFieldPr
       {contest.options.length > MAX_WITHOUT_SEARCH && <Field label={t('search')} type="search" value={wanted} onChange={(event) => setWanted(event.target.value)} />}
       {isOwn ? <Ruled part="options" {...props} /> : <Options {...props} />}
       {contest.rules && <Ruled part="overLimit" contest={contest} draft={draft} />}
-      {wanted !== '' && contest.options.every((_, option) => isHidden(option)) && <p role="status">{t('nothingFound')}</p>}
+      {contest.options.every((_, option) => isHidden(option)) && <p role="status">{t('nothingFound')}</p>}
       {contest.allow_blank && !contest.motion && (
         <label className={`${optionClass(draft.blank)} option-blank`}>
           <input
@@ -68,7 +69,7 @@ export function ContestField({ contest, draft, issue, onChange }: ContestFieldPr
         </label>
       )}
       <div id={`${id}-rule`}>
-        {!isOwn && contest.max > 1 && form !== 'scores' && <strong>{t(form === 'marks' ? 'chosen' : 'ranked', { count, max: contest.max })}</strong>}
+        {!isOwn && contest.max > 1 && form !== 'scores' && <strong>{t(form === 'marks' ? 'chosen' : 'ranked', { count, max: mostChosen(contest) })}</strong>}
         {contest.rules && <Ruled part="limits" contest={contest} />}
         <RuleLines contest={contest} withMethod brief />
         {'shown' in contest && <p className="small muted">{t('drawn')}</p>}

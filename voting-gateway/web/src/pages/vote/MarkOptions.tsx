@@ -12,7 +12,6 @@ export function MarkOptions({ contest, draft, onChange, isHidden }: OptionsProps
   const t = useTranslations('vote');
   const name = useId();
   const [full, setFull] = useState(false);
-  const single = contest.max === 1;
 
   const press = (option: number): void => {
     const next = toggle(contest, draft, option);
@@ -27,7 +26,7 @@ export function MarkOptions({ contest, draft, onChange, isHidden }: OptionsProps
         <Candidate key={place} contest={contest} option={place} hidden={isHidden(place)}>
           <label className={optionClass(draft.marks.includes(place), contest.withdrawn.includes(place))} hidden={isHidden(place)}>
             <input
-              type={single ? 'radio' : 'checkbox'}
+              type={contest.max === 1 ? 'radio' : 'checkbox'}
               name={name}
               checked={draft.marks.includes(place)}
               disabled={contest.withdrawn.includes(place)}
@@ -45,7 +44,7 @@ export function MarkOptions({ contest, draft, onChange, isHidden }: OptionsProps
           <span className="option-words option-name">{t('abstain')}</span>
         </label>
       )}
-      {full && !single && draft.marks.length >= contest.max && <p className="option-full">{t('full', { max: contest.max })}</p>}
+      {full && draft.marks.length >= contest.max && <p className="option-full">{t('full', { max: contest.max })}</p>}
     </div>
   );
 }

@@ -17,7 +17,7 @@ import { append, move, numChosen, place, placesOf, rankOf, share, unrank, type D
 export function RankOptions({ contest, draft, onChange, isHidden }: OptionsProps) {
   const t = useTranslations('vote.rank');
   const box = useRef<HTMLOListElement>(null);
-  const focusAfter = useRef<string | null>(null);
+  const focusAfter = useRef('');
   const pressed = useRef({ option: -1, at: 0 });
   const isFull = numChosen(contest, draft) >= contest.max;
   const next = draft.ranking.length + 1;
@@ -25,12 +25,11 @@ export function RankOptions({ contest, draft, onChange, isHidden }: OptionsProps
 
   // Moving a row loses the focus, so restore it.
   useEffect(() => {
-    const wanted = focusAfter.current;
-    focusAfter.current = null;
-    if (wanted !== null) box.current?.querySelector<HTMLElement>(`[data-focus="${wanted}"]`)?.focus();
+    box.current?.querySelector<HTMLElement>(`[data-focus="${focusAfter.current}"]`)?.focus();
+    focusAfter.current = '';
   });
 
-  const change = (changed: Draft, option: number, focus: string | null = null): void => {
+  const change = (changed: Draft, option: number, focus = ''): void => {
     if (changed === draft) return;
     focusAfter.current = focus;
     onChange(changed);

@@ -19,36 +19,33 @@ export function ScoreOptions({ contest, draft, onChange, isHidden }: OptionsProp
       {placesOf(contest).map((place) => {
         const withdrawn = contest.withdrawn.includes(place);
         const words = <OptionWords contest={contest} option={place} />;
-        if (contest.max_score > MAX_RADIO_SCORE) {
-          return (
-            <Candidate key={place} contest={contest} option={place} hidden={isHidden(place)}>
+        return (
+          <Candidate key={place} contest={contest} option={place} hidden={isHidden(place)}>
+            {contest.max_score > MAX_RADIO_SCORE ? (
               <Extra part="typedScore" max={contest.max_score} value={scoreOf(place)} isWithdrawn={withdrawn} hidden={isHidden(place)} onChange={(value) => change(place, value)}>
                 {words}
               </Extra>
-            </Candidate>
-          );
-        }
-        return (
-          <Candidate key={place} contest={contest} option={place} hidden={isHidden(place)}>
-            <fieldset className="option option-score" disabled={withdrawn} hidden={isHidden(place)}>
-              <legend className="visually-hidden">{contest.options[place]?.name}</legend>
-              <div className="option-words" aria-hidden="true">
-                {words}
-              </div>
-              <div className="scores">
-                {values.map((value) => (
-                  <label key={value} className={scoreOf(place) === value ? 'score is-chosen' : 'score'}>
-                    <input
-                      type="radio"
-                      name={`${name}-${place}`}
-                      checked={scoreOf(place) === value}
-                      onChange={() => change(place, value)}
-                    />
-                    <span>{value}</span>
-                  </label>
-                ))}
-              </div>
-            </fieldset>
+            ) : (
+              <fieldset className="option option-score" disabled={withdrawn} hidden={isHidden(place)}>
+                <legend className="visually-hidden">{contest.options[place]?.name}</legend>
+                <div className="option-words" aria-hidden="true">
+                  {words}
+                </div>
+                <div className="scores">
+                  {values.map((value) => (
+                    <label key={value} className={scoreOf(place) === value ? 'score is-chosen' : 'score'}>
+                      <input
+                        type="radio"
+                        name={`${name}-${place}`}
+                        checked={scoreOf(place) === value}
+                        onChange={() => change(place, value)}
+                      />
+                      <span>{value}</span>
+                    </label>
+                  ))}
+                </div>
+              </fieldset>
+            )}
           </Candidate>
         );
       })}

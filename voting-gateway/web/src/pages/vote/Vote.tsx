@@ -30,6 +30,7 @@ import { useTranslated } from '../elections/useTranslated';
 import { Choose } from './Choose';
 import { corrected } from './corrected';
 import { EarlierFate } from './EarlierFate';
+import { LeftOut } from './LeftOut';
 import type { ReviewProps } from './Paper';
 import { noteRecorded } from './recorded';
 import { Review } from './Review';
@@ -163,6 +164,7 @@ function Voting({ election: listed, account }: { election: Election; account: Ac
       <Suspense>{step === 0 && (wallet.isInMemory() || !tabStorage.works()) && <Extra part="noStorage" of="ballot" />}</Suspense>
       {step === 0 && <MissingBallots election={election} />}
       {step === 0 && election.standing?.paper && <Extra part="standing" of={election.standing.paper} />}
+      {contest.gone && draftOf(place) !== storedDraftOf(place) && <LeftOut withdrawals={contest.gone} />}
       <Remarks of={election} question={place} isLater={step > 0} />
       <Wording contest={contest} />
       <Choose

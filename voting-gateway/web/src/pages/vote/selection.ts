@@ -25,6 +25,9 @@ export function numChosen(contest: Contest, draft: Draft): number {
   return form === 'scores' ? draft.scores.length : draft.ranking.flat().length;
 }
 
+/** Returns how many options a voter can choose, which withdrawals may lower. */
+export const mostChosen = ({ max, options, withdrawn }: Contest): number => Math.min(max, options.length - withdrawn.length);
+
 /** Returns the option indices in this voter's display order. */
 export const placesOf = ({ options, shown }: Pick<Contest, 'options'> & { shown?: number[] | null }): number[] => shown ?? [...options.keys()];
 
@@ -54,8 +57,7 @@ export const hasYesAndNo = (contest: Contest): boolean => rulesOf(contest).ballo
 export function mayBeUnfinished({ contest, draft }: Answer): boolean {
   if (draft.blank) return false;
   if (hasYesAndNo(contest)) return draft.marks.length === 0;
-  const names = Math.min(contest.max, contest.options.length - contest.withdrawn.length);
-  const usable = Math.min(rulesOf(contest).total_points ?? 0, names * contest.max_score);
+  const usable = Math.min(rulesOf(contest).total_points ?? 0, mostChosen(contest) * contest.max_score);
   return draft.scores.reduce((sum, [, points]) => sum + points, 0) < usable;
 }
 
