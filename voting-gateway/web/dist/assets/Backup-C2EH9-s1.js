@@ -1,1 +1,0 @@
-import{Tn as e,in as t,pt as n}from"./application-Bh1DMI3v.js";import"./index-25DA-j-B.js";/* empty css              */import{t as r}from"./BackupSetup-C-4_Zh9Y.js";var i=e();function a(){let e=t();return(0,i.jsx)(n,{title:e(`start.steps.backup.name`),lead:e(`start.steps.backup.lead`),children:(0,i.jsx)(r,{})})}export{a as default};

@@ -1,1 +1,0 @@
-import{Tn as e,in as t,pt as n}from"./application-Bh1DMI3v.js";import r from"./ShortcutTable-Cp4gsObw.js";var i=e();function a(){let e=t(`keyboard`);return(0,i.jsx)(n,{title:e(`title`),lead:e(`lead`),narrow:!0,children:(0,i.jsx)(r,{})})}export{a as default};

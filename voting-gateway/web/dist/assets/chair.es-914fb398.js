@@ -1,0 +1,1 @@
+export{default}from"./chair.en-914fb398.js"

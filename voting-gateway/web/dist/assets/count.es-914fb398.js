@@ -1,0 +1,1 @@
+export{default}from"./count.en-914fb398.js"

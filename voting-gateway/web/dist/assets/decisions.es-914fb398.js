@@ -1,0 +1,1 @@
+export{default}from"./decisions.en-914fb398.js"

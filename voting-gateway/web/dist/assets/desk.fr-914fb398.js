@@ -1,0 +1,1 @@
+export{default}from"./desk.en-914fb398.js"

@@ -1,0 +1,1 @@
+export{default}from"./erasure.en-914fb398.js"

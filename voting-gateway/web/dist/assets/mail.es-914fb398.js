@@ -1,0 +1,1 @@
+export{default}from"./mail.en-914fb398.js"

@@ -1,0 +1,1 @@
+export{default}from"./mailServer.en-914fb398.js"

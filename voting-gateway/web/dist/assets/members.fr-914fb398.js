@@ -1,0 +1,1 @@
+export{default}from"./members.en-914fb398.js"

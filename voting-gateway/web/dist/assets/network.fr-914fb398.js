@@ -1,0 +1,1 @@
+export{default}from"./network.en-914fb398.js"

@@ -1,0 +1,1 @@
+export{default}from"./nominations.en-914fb398.js"

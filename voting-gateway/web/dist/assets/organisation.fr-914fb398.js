@@ -1,0 +1,1 @@
+export{default}from"./organisation.en-914fb398.js"

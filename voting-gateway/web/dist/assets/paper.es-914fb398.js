@@ -1,0 +1,1 @@
+export{default}from"./paper.en-914fb398.js"

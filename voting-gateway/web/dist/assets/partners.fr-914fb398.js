@@ -1,0 +1,1 @@
+export{default}from"./partners.en-914fb398.js"

@@ -1,0 +1,1 @@
+export{default}from"./remedies.en-914fb398.js"

@@ -1,1 +1,0 @@
-export{default}from"./start.en-16031f06.js"

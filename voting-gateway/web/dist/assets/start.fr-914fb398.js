@@ -1,0 +1,1 @@
+export{default}from"./start.en-914fb398.js"

@@ -1,1 +1,0 @@
-export{default}from"./trusteeMail.en-16031f06.js"

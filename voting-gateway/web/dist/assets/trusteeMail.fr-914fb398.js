@@ -1,0 +1,1 @@
+export{default}from"./trusteeMail.en-914fb398.js"

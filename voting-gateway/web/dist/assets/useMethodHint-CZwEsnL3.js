@@ -1,1 +1,0 @@
-import{o as e}from"./settings-DRxgIZPZ.js";import{ut as t}from"./ballot-BdX5OlaN.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};

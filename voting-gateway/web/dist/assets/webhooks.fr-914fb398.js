@@ -1,0 +1,1 @@
+export{default}from"./webhooks.en-914fb398.js"
