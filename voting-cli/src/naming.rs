@@ -235,7 +235,7 @@ mod tests {
         let by_prefix = pick(&elections, "Budg").unwrap_err();
         let line = format!("Budget 2026 (open) {}", ElectionId([0xbc; 16]));
         assert!(by_prefix.what.contains("3 elections") && by_prefix.what.contains(&line), "{by_prefix:?}");
-        let many = list([(1, "x"); 12]);
+        let many = list([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12].map(|id| (id, "x")));
         assert!(pick(&many, "x").unwrap_err().what.contains("and 2 more"));
         // A word that is the beginning of a title and of an id could be meant either way.
         let either = list([(0xde, "Board"), (0xbb, "Dededed")]);
