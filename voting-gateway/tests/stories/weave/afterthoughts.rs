@@ -31,6 +31,10 @@ fn correct_a_name_on_paper(story: &mut Story) {
     if story.steps.iter().any(|step| matches!(step, Step::Correct { .. })) {
         return;
     }
+    // A name that may hold only one office cannot be corrected in just one of its questions.
+    if story.agenda.iter().flat_map(|rules| &rules.questions).any(|question| question.own.has_one_office) {
+        return;
+    }
     let Some(item) = story.agenda.iter().position(|rules| rules.paper.is_some() && rules.questions[0].is_ranked()) else { return };
     if let Some(call) = story.steps.iter().position(|step| *step == Step::Open { item }) {
         story.steps.insert(call + 1, Step::Correct { item, takes_back: true });
