@@ -61,7 +61,8 @@ fn two_tellers_count_the_paper_across_restarts() {
 #[test]
 fn an_export_says_that_its_recount_lacks_the_invalid_papers() {
     let server = Server::start("");
-    let (ann, ben) = (server.administrator("ann@example.org"), server.administrator("ben@example.org"));
+    let ann = server.administrator("ann@example.org");
+    let ben = server.administrator("ben@example.org");
     let id = ann.draft("Chair", &["--open", "--method", "instant-runoff", "--quorum", "80", "--paper", "first-wins"]);
     ann.with_stdin("Member no;Name\n1;Member One\n2;Member Two\n3;Member Three\n", &["voters", "add", &id, "-"]).exits(0);
     ann.publish_and_open(&id);

@@ -197,7 +197,7 @@ impl Course<'_> {
     /// Returns the text and the files of a topic, or of a vote on one question.
     fn subject(&self, item: &AgendaItem) -> (&str, &[Attachment]) {
         let topic = item.id.parse::<ItemId>().ok().and_then(|id| self.meeting.proceedings().topic(id));
-        let vote = self.vote(&item.id).filter(|_| item.kind != AgendaKind::Ballot);
+        let vote = if item.kind == AgendaKind::Ballot { None } else { self.vote(&item.id) };
         match (topic, vote) {
             (Some(topic), _) => (topic.text.as_str(), topic.attachments.as_slice()),
             (None, Some(vote)) => {
