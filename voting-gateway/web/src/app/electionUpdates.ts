@@ -43,7 +43,7 @@ export function useRefetchOnNewWording(election: CachedElection, isAboutToCast: 
   // A first connection that is still being made is no gap: it begins with the current status.
   if (stale || error || (data && since)) hasGap.current = true;
   useQuery({
-    queryKey: ['withdrawals', id],
+    queryKey: ['recheck', id],
     async queryFn() {
       const { withdrawals } = await getElectionDetails(id);
       if (withdrawals.length > election.withdrawals.length) void queries.invalidateQueries({ queryKey: ['election', id] });
