@@ -1,1 +1,0 @@
-import{o as e}from"./settings-B4jCMyn-.js";import{dt as t}from"./ballot-DXJzgAi9.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};
