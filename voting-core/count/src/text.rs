@@ -137,6 +137,22 @@ pub fn is_same_name(one: &str, other: &str) -> bool {
     distinct_part(one) == distinct_part(other)
 }
 
+/// Whether a name has what a wrong encoding leaves: `MÃ¼ller`, `DvoÅ™ak`, `M?ller`, `Wa³êsa`.
+#[doc(hidden)]
+#[must_use]
+pub fn is_garbled(name: &str) -> bool {
+    let is_symbol = |c: char| matches!(c, '?' | '¡'..='³' | 'µ' | '¶' | '¸' | '¹' | '¼'..='¿' | '‰' | '„' | '√' | '™');
+    let letters: Vec<char> = name.chars().chain([' ']).collect();
+    for window in letters.windows(3) {
+        let &[before, c, after] = window else { continue };
+        let is_split_letter = (before == 'Ã' && !c.is_ascii()) || (matches!(before, 'Ä' | 'Å') && matches!(c, '¡'..='¿'));
+        if is_split_letter || (before.is_alphabetic() && is_symbol(c) && after.is_alphabetic()) {
+            return true;
+        }
+    }
+    name.contains('\u{fffd}')
+}
+
 /// Returns a name without its joiners, for comparison.
 #[must_use]
 pub fn distinct_part(name: &str) -> Cow<'_, str> {

@@ -63,7 +63,7 @@ pub use source::{OpenError, Source, read};
 #[doc(hidden)]
 pub mod internal {
     #[cfg(feature = "tables")]
-    pub use crate::ballots::names::is_same_name;
+    pub use crate::ballots::names::is_read_as;
     pub use crate::ledger::{Choice, FirstPreferences, ReadsSelection};
 
     /// TOML and JSON as people write them.

@@ -437,7 +437,9 @@ fn offices_in_brackets_and_other_spellings_get_a_note() {
     assert_has(&plain("", offices).unwrap().1, "if the words in brackets are offices");
     let ballots = |other: &str| plain("", &format!("Voter,Vote|1,Ada|2,Ada|3,Jörg Müller|4,{other}")).unwrap().1;
     assert_has(&ballots("Joerg Mueller"), "are counted as different candidates");
-    assert_has(&ballots("JÃ¶rg MÃ¼ller"), "looks garbled");
+    for garbled in ["JÃ¶rg MÃ¼ller", "WeiÃŸ", "Ã–zdemir", "DvoÅ™ak", "MiloÅ¡", "J\u{fffd}rg", "J?rg"] {
+        assert_has(&ballots(garbled), "looks garbled");
+    }
 }
 
 #[test]
@@ -548,6 +550,13 @@ fn a_slip_does_not_hide_that_people_have_the_votes_of_their_list() {
 fn a_second_answer_in_the_report_of_a_video_call_is_named() {
     let text = "User Name,User Email,Chair?|Kim,kim@example.org,Ada|Max,max@example.org,Bob|Kim,kim@example.org,Ada";
     assert_has(&plain("", text).unwrap().1, "kim@example.org appears more than once");
+}
+
+#[test]
+fn user_names_are_the_candidates_unless_a_poll_has_asked_them() {
+    assert_eq!(plain("", "User Name,Votes|ada,5|bob,3").unwrap().0, plain("", "Candidate,Votes|ada,5|bob,3").unwrap().0);
+    assert_eq!(plain("", "User name|ada|bob|ada").unwrap().0, plain("", "Candidate|ada|bob|ada").unwrap().0);
+    assert_has(&plain("", "User Name,Chair?|Kim,Ada|Max,Bob|Kim,Ada").unwrap().1, "Kim appears more than once");
 }
 
 #[test]

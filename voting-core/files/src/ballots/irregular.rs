@@ -100,9 +100,11 @@ impl BallotFile {
     #[must_use]
     pub fn note_on_later_choices(&self, method: CountMethodId) -> Option<Note> {
         let Ballots::Rankings(ballots) = &self.ballots else { return None };
+        if method != CountMethodId::Plurality || self.format != Format::CsvRanks {
+            return None;
+        }
         let has_later_choices = ballots.iter().any(|ballot| ballot.ranking.tiers().skip(1).any(|tier| tier.single().is_some()));
-        let are_unread = method == CountMethodId::Plurality && self.format == Format::CsvRanks && has_later_choices;
-        are_unread.then(|| Note("plurality counts only the first choice of each ballot".to_owned()))
+        has_later_choices.then(|| Note("plurality counts only the first choice of each ballot".to_owned()))
     }
 
     /// Returns the candidates that a count excludes before its first stage.

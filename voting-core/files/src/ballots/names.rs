@@ -7,7 +7,7 @@ use std::collections::HashMap;
 use unicode_normalization::UnicodeNormalization as _;
 use unicode_normalization::char::is_combining_mark;
 use voting_count::internal::SharedSort as _;
-use voting_count::text::{distinct_part, text_of_cell, tidied};
+use voting_count::text::{distinct_part, is_garbled, text_of_cell, tidied};
 use voting_count::{MAX_OPTIONS, MAX_TITLE_BYTES};
 
 use super::answers::{has_two_meanings, side};
@@ -252,7 +252,7 @@ pub(super) fn key(tidied: &str) -> String {
 
 /// Whether the readers take two spellings for one name.
 #[must_use]
-pub fn is_same_name(one: &str, other: &str) -> bool {
+pub fn is_read_as(one: &str, other: &str) -> bool {
     key(&tidied(one)) == key(&tidied(other))
 }
 
@@ -269,11 +269,6 @@ fn without_markup(key: &str) -> String {
 fn without_accents(key: &str) -> String {
     let bare: String = key.nfd().filter(|letter| !is_combining_mark(*letter)).collect();
     bare.replace("ae", "a").replace("oe", "o").replace("ue", "u").replace('ß', "ss")
-}
-
-/// Whether a name has what UTF-8 becomes when it is read as Windows-1252: `JÃ¶rg`.
-fn is_garbled(name: &str) -> bool {
-    name.chars().zip(name.chars().skip(1)).any(|(one, next)| matches!(one, 'Ã' | 'Å' | 'Ä') && matches!(next, '\u{a1}'..='\u{bf}'))
 }
 
 /// Whether a key has words before or after another: `bob moor` and `moor`.

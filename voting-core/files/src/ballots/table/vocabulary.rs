@@ -310,7 +310,6 @@ const VOTERS: &[&str] = &[
     "email address",
     "mail",
     "username",
-    "user name",
     "user email",
     "your email",
     "your email address",

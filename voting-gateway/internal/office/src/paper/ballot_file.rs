@@ -12,7 +12,7 @@ use voting_api::{BallotFileFigures, MAX_BALLOT_FILE_BYTES, ParseVotesError, Scal
 use voting_ballot_files::ballots::{
     self, Advice, BallotFile, Ballots, Finding, Note, ReadError, ReadOptions, Reason, Setting, listed,
 };
-use voting_ballot_files::internal::is_same_name;
+use voting_ballot_files::internal::is_read_as;
 use voting_core::ballot::Selection;
 use voting_core::count::BallotForm;
 use voting_core::election::Contest;
@@ -87,7 +87,7 @@ fn read_as(
     for option in standing(contest) {
         let mut names = spellings(contest, option, corrected);
         if let Some(columns) = columns {
-            let has_column = |name: &String| columns.iter().any(|column| is_same_name(column, name));
+            let has_column = |name: &String| columns.iter().any(|column| is_read_as(column, name));
             if names.iter().any(has_column) {
                 names.retain(has_column);
             } else {
@@ -105,7 +105,7 @@ fn spellings(contest: &Contest, option: u16, corrected: &[(u16, String)]) -> Vec
     let mut names: Vec<String> = Vec::new();
     let later = corrected.iter().rev().filter(|(place, _)| *place == option).map(|(_, name)| name);
     for name in later.chain(contest.options.get(usize::from(option)).map(|original| &original.name)) {
-        if !names.iter().any(|known| is_same_name(known, name)) {
+        if !names.iter().any(|known| is_read_as(known, name)) {
             names.push(name.clone());
         }
     }

@@ -24,7 +24,12 @@ impl Table<'_> {
     /// Corrects the kinds that a heading alone suggests, where the answers around it show otherwise.
     pub(super) fn reconsider_headings(&mut self) {
         let ayes: Vec<&String> = self.head.names.iter().filter(|name| side(name) == Some(Side::For)).collect();
+        let is_from_a_poll = self.head.names.iter().any(|name| is_question(name) || folded(name) == "user email");
         for ((kind, name), stats) in self.kinds.iter_mut().zip(&self.head.names).zip(&self.column_stats) {
+            // Elsewhere, the users may be the candidates.
+            if is_from_a_poll && folded(name) == "user name" {
+                *kind = Heading::Voter;
+            }
             let is_sentence = is_question(name) || name.split(' ').count() >= WORDS_OF_A_SENTENCE;
             let holds_votes = match kind {
                 // Beside `Yes`, `No` is not short for "number", unless it numbers the rows.

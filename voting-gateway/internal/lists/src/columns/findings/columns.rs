@@ -3,6 +3,7 @@
 use std::collections::HashSet;
 
 use voting_api::ListChoices;
+use voting_core::text::is_garbled;
 
 use super::dates::when;
 use super::facts::{Facts, reading_as};
@@ -85,15 +86,6 @@ fn address_column(facts: &Facts<'_>) -> Option<Finding> {
     let has_addresses = |samples: &[String]| !samples.is_empty() && samples.iter().all(|sample| sample.contains('@'));
     let (_, other) = facts.unread().find(|(_, other)| has_addresses(&other.samples) && !is_further_address(&other.heading))?;
     Some(Finding::new(Kind::AddressColumn, &other.name).with(&read.name).remedy(reading_as(other, Some(Field::Email))))
-}
-
-/// Whether a name has what a wrong encoding leaves: `MÃ¼ller`, `M?ller`, `Wa³êsa`.
-fn is_garbled(name: &str) -> bool {
-    let is_symbol = |c: char| matches!(c, '?' | '\u{fffd}' | '¡'..='³' | 'µ' | '¶' | '¸' | '¹' | '¼'..='¿' | '‰' | '„' | '√');
-    let mut letters = name.chars().zip(name.chars().skip(1)).zip(name.chars().skip(2).chain([' ']));
-    letters.any(|((before, c), after)| {
-        before == 'Ã' && !c.is_ascii() || c == '\u{fffd}' || before.is_alphabetic() && is_symbol(c) && after.is_alphabetic()
-    })
 }
 
 /// Postal codes of four digits among those of five, in a list for one country.
