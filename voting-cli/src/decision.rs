@@ -128,8 +128,7 @@ pub(crate) fn rules(contest: &Contest, terms: &Terms, at: usize) -> Vec<String> 
         lines.push(more_for());
     }
     if thresholds.quorum_percent > 0 {
-        // A contest's own quorum follows its ballots, even if an older program marked it as one of weight.
-        let is_by_weight = thresholds.quorum_of() == QuorumOf::Weight && !terms.question(at).is_by_head;
+        let is_by_weight = thresholds.quorum_in_effect(terms.question(at).is_by_head) == QuorumOf::Weight;
         let needed = quorum_rule(thresholds.quorum_percent, is_by_weight);
         lines.push(language.labelled("minutes-facts-quorum", &needed));
     }

@@ -176,6 +176,14 @@ impl Thresholds {
         if self.has_flag(QUORUM_OF_WEIGHT) { QuorumOf::Weight } else { QuorumOf::Voters }
     }
 
+    /// Returns the base that the quorum has in its contest. In a vote by head it follows the ballots, even if an older program marked it
+    /// as one of weight.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn quorum_in_effect(self, is_by_head: bool) -> QuorumOf {
+        if is_by_head { QuorumOf::Voters } else { self.quorum_of() }
+    }
+
     pub(crate) const fn order(self) -> Order {
         if self.has_flag(ORDER_DRAWN) { Order::Drawn } else { Order::Listed }
     }

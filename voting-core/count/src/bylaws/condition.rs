@@ -193,7 +193,7 @@ impl Thresholds {
     #[must_use]
     pub fn conditions(self, is_by_head: bool) -> Vec<Condition> {
         let quorum = (self.quorum_percent > 0).then(|| Condition {
-            by: (self.quorum_of() == QuorumOf::Weight && !is_by_head).then_some(Unit::Weight),
+            by: (self.quorum_in_effect(is_by_head) == QuorumOf::Weight).then_some(Unit::Weight),
             ..Condition::new(Measure::Turnout, Bar::share(Comparison::AtLeast, self.quorum_percent.into(), 100))
         });
         let majority = self.required().map(|required| {

@@ -5,7 +5,7 @@ mod own_rules;
 use voting_core::count::bylaws::Bylaws;
 use voting_core::count::findings::Findings;
 use voting_core::count::internal::QuestionRules;
-use voting_core::count::{Amount, BallotForm, CountMethodId, MajorityBase, QuorumOf, Role, Roll, Ties, share};
+use voting_core::count::{Amount, BallotForm, CountMethodId, MajorityBase, Role, Roll, Ties, share};
 use voting_core::election::Contest;
 use voting_core::tally::{ContestReport, Decision, OptionResult};
 
@@ -307,8 +307,7 @@ impl Facts<'_> {
     fn quorum(&self) -> Option<QuorumAccount> {
         let thresholds = self.rules.thresholds;
         let checked = self.report.verdict.filter(|checked| thresholds.quorum_percent > 0 || checked.quorum > 0)?;
-        // A contest's own quorum follows its ballots, even if an older program marked it as one of weight.
-        let of = if self.circumstances.is_by_head { QuorumOf::Voters } else { thresholds.quorum_of() };
+        let of = thresholds.quorum_in_effect(self.circumstances.is_by_head);
         Some(QuorumAccount {
             percent: thresholds.quorum_percent,
             of: of.into(),

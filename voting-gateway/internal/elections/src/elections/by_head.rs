@@ -11,8 +11,8 @@ pub fn by_head(Charter { definition, terms }: Charter) -> Charter {
     Charter { definition, terms: terms.with_questions(audiences, questions) }
 }
 
-/// Returns the title of a question whose rules need its votes by weight: a condition says so, or asks for a fixed number of votes,
-/// or its quorum is one of weight. Those would count heads too.
+/// Returns the title of a question whose rules would change their meaning if it were counted by head. That is so for a quorum of
+/// weight, and for a condition that goes by weight or asks for a fixed number of votes.
 pub fn condition_by_weight(Charter { definition, terms }: &Charter) -> Option<&str> {
     let needs_weights = |at: usize, condition: &Condition| {
         let is_fixed = matches!(condition.base(), None | Some(Base::RootOfEntitled));
@@ -21,7 +21,7 @@ pub fn condition_by_weight(Charter { definition, terms }: &Charter) -> Option<&s
     };
     for (at, contest) in definition.contests.iter().enumerate() {
         let has_quorum = contest.thresholds.quorum_percent > 0;
-        let weighs_turnout = has_quorum && contest.thresholds.quorum_of() == QuorumOf::Weight && !terms.question(at).is_by_head;
+        let weighs_turnout = has_quorum && contest.thresholds.quorum_in_effect(terms.question(at).is_by_head) == QuorumOf::Weight;
         if weighs_turnout || terms.bylaws(at).conditions.iter().any(|condition| needs_weights(at, condition)) {
             return Some(&contest.title);
         }
