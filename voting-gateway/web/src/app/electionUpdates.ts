@@ -7,12 +7,14 @@ import { getElectionDetails } from '../services/elections';
 import { reduceStatus, type Status } from '../services/live';
 import { useLive } from './live';
 
-/** How often a ballot that is about to be cast asks for withdrawals while the live connection is down. */
+/** How often a ballot that is about to be cast asks for withdrawals and corrections while the live connection is down. */
 const POLL_MS = 10_000;
 
-export type CachedElection = Pick<Election, 'id' | 'phase' | 'closes_at' | 'withdrawals'>;
+export type CachedElection = Pick<Election, 'id' | 'phase' | 'closes_at' | 'withdrawals' | 'corrections'>;
 
 export const hasNewWithdrawals = ({ withdrawals }: Status, cached: CachedElection): boolean => withdrawals !== undefined && withdrawals > cached.withdrawals.length;
+
+const changesOf = ({ withdrawals, corrections = [] }: CachedElection): number => withdrawals.length + corrections.length;
 
 /** Refetches an election when its live status meets a condition, or its wording is corrected. A draft has no live channel. */
 export function useRefetchWhen(election: CachedElection, condition: (status: Status, cached: CachedElection) => boolean): LiveState<Status> {
@@ -45,8 +47,8 @@ export function useRefetchOnNewWording(election: CachedElection, isAboutToCast: 
   useQuery({
     queryKey: ['recheck', id],
     async queryFn() {
-      const { withdrawals } = await getElectionDetails(id);
-      if (withdrawals.length > election.withdrawals.length) void queries.invalidateQueries({ queryKey: ['election', id] });
+      const now = await getElectionDetails(id);
+      if (changesOf(now) > changesOf(election)) queries.setQueryData(['election', id], now);
       return null;
     },
     enabled: isAboutToCast && hasGap.current,

@@ -67,6 +67,16 @@ it('learns of a withdrawal on entering the review, without a live update', async
   await isAskedAgain();
 });
 
+it('learns of a correction on entering the review, without a live update', async () => {
+  const id = await openElection('Corrected meanwhile', CANDIDATES);
+  watchLive(id, true);
+  await chooseBob(id);
+  const correction = { place: 'option', question: 0, option: 1, original: 'Bob', corrected: 'Rob', at: new Date().toISOString() };
+  alter<Election>(`/elections/${id}`, (election) => ({ ...election, corrections: [correction] }) as unknown as Election);
+  await press('Continue');
+  await sees(/Rob/);
+});
+
 it('counts only those who still stand, and goes on with the rest of a ranking', async () => {
   const options = CANDIDATES.candidates.map((name) => ({ name }));
   const id = await openElection('Ranked meanwhile', { contests: [{ title: 'Chair', method: 'instant-runoff', options }] });
