@@ -7,7 +7,7 @@ use std::path::PathBuf;
 
 use voting_ballot_files::rules::{MethodName, RulesFile};
 use voting_client::api::fitting::fill_in;
-use voting_client::api::published_labels::{note_on_unselected_values, notes_on_spare_values};
+use voting_client::api::published_labels::notes_on_unselected_values;
 use voting_client::draft_file::{DraftFile, LocalFiles, set_rules};
 use voting_client::office::Meeting;
 use voting_core::count::bylaws::Bar;
@@ -116,7 +116,7 @@ impl QuestionArgs {
         };
         let shared = Shared { file: self.settings.rules_file(), threshold, ties: self.ties.as_ref() };
         let rules = self.own.file_or(saved, shared, out)?.unwrap_or_default();
-        for note in note_on_unselected_values(&rules.bylaws).into_iter().chain(notes_on_spare_values(&rules.bylaws)) {
+        for note in notes_on_unselected_values(&rules.bylaws) {
             out.warn(note);
         }
         let named: Vec<String> = rules.bylaws.groups().into_iter().map(str::to_owned).collect();

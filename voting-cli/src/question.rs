@@ -115,6 +115,7 @@ fn people_on(list: &str, label: &str, bylaws: &Bylaws) -> String {
 /// Formats a candidate's labels, except one that is `known` already.
 fn labels(candidate: &Labelled, known: Option<&str>) -> String {
     let shown = candidate.labels.iter().filter(|(label, _)| Some(label.as_str()) != known && *label != Labelled::PERSON);
+    let shown = shown.filter(|(_, value)| *value != Labelled::OMITTED);
     let shown: Vec<_> = shown.map(|(label, value)| format!("{label}: {value}")).collect();
     if shown.is_empty() { String::new() } else { format!(" ({})", shown.join(", ")) }
 }

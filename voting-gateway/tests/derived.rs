@@ -1215,6 +1215,18 @@ async fn a_vacancy_says_whose_label_it_does_not_know() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_vacancy_does_not_take_an_omitted_value_for_a_known_one() {
+    let synod = Synod::start().await;
+    let (path, first) = limited_board_without_ada(&synod).await;
+    let mut contest = standing_for(&first, "Eve", "Echo");
+    contest["rules"]["limits"] = json!([{"label": "employer", "value": "Zinc", "at_most": 1}]);
+    hold_with(&synod, &first, contest, &[0]).await;
+    let (_, differences) = fill(&synod, &path, &posts_of(&synod, &path).await[0], &["Ada", "Cyd"]).await;
+    assert!(differences.to_string().contains("does not know “employer” for Eve"), "{differences}");
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_vacancy_waits_for_a_run_off_and_gets_no_outdated_one() {
     let synod = Synod::start().await;
     let (path, first) = limited_board_without_ada(&synod).await;

@@ -61,3 +61,16 @@ async fn labels_that_no_rule_needs_are_named_and_not_stored() {
     assert_eq!(created["dropped_labels"], json!(["born", "gender=man"]), "{created}");
     assert_eq!(created["contests"][0]["rules"]["candidates"], json!([{"name": "Ada", "gender": "woman"}]));
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_maximum_for_one_employer_stores_no_other() {
+    let (gateway, token) = Gateway::with_admin().await;
+    let options = ["Ada", "Bob"].map(|name| json!({"name": name, "description": ""}));
+    let limits = json!([{"label": "employer", "value": "Acme", "at_most": 1}]);
+    let employed = |by: &str| json!([{"name": "Ada", "employer": "Acme"}, {"name": "Bob", "employer": by}]);
+    let rules = json!({"limits": limits, "candidates": employed("Unemployed")});
+    let contest = json!({"title": "Board", "method": "approval", "options": options, "rules": rules});
+    let (_, created) = gateway.post("/elections", Some(&token), json!({"title": "Board", "contests": [contest]})).await;
+    assert_eq!(created["dropped_labels"], json!(["employer=Unemployed"]), "{created}");
+    assert_eq!(created["contests"][0]["rules"]["candidates"], employed("…"));
+}

@@ -18,7 +18,7 @@
 //! assert_eq!(bylaws.sentences(&contest, false)[0].to_string(), "At most 2 of the winners may have the same employer.");
 //! ```
 
-mod cautions;
+pub(crate) mod cautions;
 mod conditions;
 mod english;
 mod figures;

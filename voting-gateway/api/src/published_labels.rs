@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use voting_core::count::bylaws::{Bylaws, Labelled, Limit, TieStep};
+use voting_core::count::internal::may_be_same_value;
 use voting_core::formats::rules::drop_unused_labels;
 use voting_core::text::{join_with_and, tidied};
 
@@ -26,10 +27,14 @@ pub fn drop_unneeded(bylaws: &mut Bylaws, options: &[String]) -> BTreeMap<String
         for (label, value) in &before.labels {
             if candidate.get(label).is_none() {
                 dropped.entry(label.clone()).or_default().push(before.name.clone());
-            } else if is_unselected(&given, label, value) {
-                candidate.labels.remove(label);
-                dropped.entry(format!("{label}={value}")).or_default().push(before.name.clone());
+                continue;
             }
+            match fate_of(&given, label, value) {
+                Fate::Kept => continue,
+                Fate::Removed => candidate.labels.remove(label),
+                Fate::Replaced => candidate.labels.insert(label.clone(), Labelled::OMITTED.to_owned()),
+            };
+            dropped.entry(format!("{label}={value}")).or_default().push(before.name.clone());
         }
     }
     // Files and the editor leave out bare names, and would see a change in them. A name that was given bare stays, because it says that
@@ -41,52 +46,67 @@ pub fn drop_unneeded(bylaws: &mut Bylaws, options: &[String]) -> BTreeMap<String
     dropped
 }
 
-/// Returns a sentence that names the values for which no seat is reserved. One of them may be a misspelling that costs somebody theirs.
-/// It does not call them unpublished, because an earlier version of the draft may have them.
+/// Returns sentences that name the values which no limit is about. One of them may be a misspelling that changes who wins.
+/// They do not call them unpublished, because an earlier version of the draft may have them.
 #[must_use]
-pub fn note_on_unselected_values(bylaws: &Bylaws) -> Option<String> {
+pub fn notes_on_unselected_values(bylaws: &Bylaws) -> Vec<String> {
+    let mut notes = Vec::new();
+    match tags_of(bylaws, Fate::Removed).as_slice() {
+        [] => {}
+        [tag] => notes.push(format!("no seat is reserved for {tag}, so that label is left out")),
+        tags => notes.push(format!("no seat is reserved for {}, so those labels are left out", join_with_and(tags))),
+    }
+    match tags_of(bylaws, Fate::Replaced).as_slice() {
+        [] => {}
+        [tag] => notes.push(format!("no limit applies to {tag}, so that value is left out")),
+        tags => notes.push(format!("no limit applies to {}, so those values are left out", join_with_and(tags))),
+    }
+    notes
+}
+
+fn tags_of(bylaws: &Bylaws, fate: Fate) -> Vec<String> {
     let mut tags = Vec::new();
     for (label, value) in bylaws.candidates.iter().flat_map(|candidate| &candidate.labels) {
         let tag = format!("`{label}={value}`");
-        if is_unselected(bylaws, label, value) && !tags.contains(&tag) {
+        if fate_of(bylaws, label, value) == fate && !tags.contains(&tag) {
             tags.push(tag);
         }
-    }
-    if tags.len() > MAX_LISTED {
-        tags.truncate(MAX_LISTED);
-        tags.push("others".to_owned());
-    }
-    match tags.as_slice() {
-        [] => None,
-        [tag] => Some(format!("no seat is reserved for {tag}, so that label is left out")),
-        _ => Some(format!("no seat is reserved for {}, so those labels are left out", join_with_and(&tags))),
-    }
-}
-
-/// Returns a sentence for each label that is published with values that no rule is about, as that of a maximum for one employer is.
-#[must_use]
-pub fn notes_on_spare_values(bylaws: &Bylaws) -> Vec<String> {
-    let mut labels = BTreeSet::new();
-    for (label, value) in bylaws.candidates.iter().flat_map(|candidate| &candidate.labels) {
-        let mut limits = bylaws.limits.iter().filter(|limit| is_same(&limit.label, label)).peekable();
-        let is_spare =
-            limits.peek().is_some() && limits.all(|limit| limit.value.as_deref().is_some_and(|own| !is_same(own, value)));
-        if is_spare && !has_other_use(bylaws, label) && !is_unselected(bylaws, label, value) {
-            labels.insert(label);
+        if tags.len() > MAX_LISTED {
+            tags[MAX_LISTED] = "others".to_owned();
+            break;
         }
     }
-    let note =
-        |label| format!("every candidate's `{label}` is published; delete the values that no rule is about if they are private");
-    labels.into_iter().map(note).collect()
+    tags
 }
 
-/// Whether only reserved seats use a label, and none of them is for this value.
-fn is_unselected(bylaws: &Bylaws, label: &str, value: &str) -> bool {
-    let limits: Vec<&Limit> = bylaws.limits.iter().filter(|limit| is_same(&limit.label, label)).collect();
-    if limits.is_empty() || has_other_use(bylaws, label) {
-        return false;
+/// What becomes of one value of a label that the rules use.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Fate {
+    Kept,
+    /// Only reserved seats use the label, and none is for this value.
+    Removed,
+    /// There is a maximum for another value, and no limit for this one.
+    Replaced,
+}
+
+fn fate_of(bylaws: &Bylaws, label: &str, value: &str) -> Fate {
+    let mut fate = Fate::Kept;
+    for limit in bylaws.limits.iter().filter(|limit| is_same(&limit.label, label)) {
+        let Some(limited) = &limit.value else { return Fate::Kept };
+        if is_same(limited, value) {
+            return Fate::Kept;
+        }
+        if !is_reserved_seat(limit) {
+            // A likely misspelling stays, and so does the caution about it.
+            if may_be_same_value(limited, value) || value == Labelled::OMITTED {
+                return Fate::Kept;
+            }
+            fate = Fate::Replaced;
+        } else if fate == Fate::Kept {
+            fate = Fate::Removed;
+        }
     }
-    limits.into_iter().all(|limit| is_reserved_seat(limit) && limit.value.as_deref().is_some_and(|own| !is_same(own, value)))
+    if has_other_use(bylaws, label) { Fate::Kept } else { fate }
 }
 
 /// Whether anything but a limit goes by a label.
@@ -120,7 +140,7 @@ pub fn lost_labels(earlier: &[Bylaws], current: &[Bylaws]) -> Vec<EarlierLabel> 
     let mut lost: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
     for candidate in earlier.iter().flat_map(|bylaws| &bylaws.candidates) {
         for (label, value) in &candidate.labels {
-            if !kept.contains(&[folded(&candidate.name), folded(label), folded(value)]) {
+            if value != Labelled::OMITTED && !kept.contains(&[folded(&candidate.name), folded(label), folded(value)]) {
                 lost.entry(label.clone()).or_default().insert(candidate.name.clone());
             }
         }
@@ -149,22 +169,43 @@ mod tests {
     #[test]
     fn a_reserved_seat_labels_only_those_who_stand_for_it() {
         let mut bylaws = with_reserved_seat();
-        let note = note_on_unselected_values(&bylaws);
-        assert_eq!(note.as_deref(), Some("no seat is reserved for `gender=man`, so that label is left out"));
+        assert_eq!(notes_on_unselected_values(&bylaws), ["no seat is reserved for `gender=man`, so that label is left out"]);
         let dropped = drop_unneeded(&mut bylaws, &options());
         assert_eq!(format!("{dropped:?}"), r#"{"born": ["Ada"], "gender=man": ["Bob"]}"#);
         assert_eq!(bylaws.candidates, [Labelled::new("Ada").with("gender", "woman")]);
         assert!(drop_unneeded(&mut bylaws, &options()).is_empty());
     }
 
+    fn with_maximum(employers: [&str; 3]) -> Bylaws {
+        let mut bylaws = Bylaws::default();
+        bylaws.limits.push(Limit::at_most("employer", 1).only_for("Acme"));
+        for (name, employer) in ["Ada", "Bob", "Cyd"].into_iter().zip(employers) {
+            bylaws.candidates.push(Labelled::new(name).with("employer", employer));
+        }
+        bylaws
+    }
+
     #[test]
-    fn a_maximum_for_one_value_says_that_it_publishes_the_others() {
-        let mut bylaws = with_reserved_seat();
-        assert!(notes_on_spare_values(&bylaws).is_empty());
-        bylaws.limits = vec![Limit::at_most("gender", 1).only_for("man")];
-        assert!(notes_on_spare_values(&bylaws).concat().starts_with("every candidate's `gender` is published"));
-        bylaws.candidates.remove(0);
-        assert!(notes_on_spare_values(&bylaws).is_empty());
+    fn a_maximum_for_one_value_publishes_no_other() {
+        let mut bylaws = with_maximum(["Acme", "Unemployed", "Globex"]);
+        let note = "no limit applies to `employer=Unemployed` and `employer=Globex`, so those values are left out";
+        assert_eq!(notes_on_unselected_values(&bylaws), [note]);
+        let dropped = drop_unneeded(&mut bylaws, &options());
+        assert_eq!(format!("{dropped:?}"), r#"{"employer=Globex": ["Cyd"], "employer=Unemployed": ["Bob"]}"#);
+        assert_eq!(bylaws, with_maximum(["Acme", "…", "…"]));
+        assert!(notes_on_unselected_values(&bylaws).is_empty());
+        assert!(drop_unneeded(&mut bylaws, &options()).is_empty());
+    }
+
+    #[test]
+    fn a_likely_misspelling_of_a_maximum_is_not_hidden() {
+        let mut bylaws = with_maximum(["Acme", "Acme, Inc.", "Amce"]);
+        assert!(drop_unneeded(&mut bylaws, &options()).is_empty());
+    }
+
+    #[test]
+    fn an_omitted_value_is_not_lost_when_it_is_entered_again() {
+        assert!(lost_labels(&[with_maximum(["Acme", "…", "…"])], &[with_maximum(["Acme", "Acme", "…"])]).is_empty());
     }
 
     #[test]

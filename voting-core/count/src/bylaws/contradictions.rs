@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::check::check_limit;
-use super::{Base, Bylaws, Condition, Flaw, Limit, Measure, TieStep};
+use super::{Base, Bylaws, Condition, Flaw, Labelled, Limit, Measure, TieStep};
 use crate::english::message;
 use crate::{BallotForm, Contest, CountMethodId};
 
@@ -87,6 +87,8 @@ impl Bylaws {
 
     fn check_meant(&self, limit: &Limit, field: &str) -> Result<(), Flaw> {
         for value in limit.values(&self.candidates) {
+            // All the omitted values would count as one.
+            Flaw::require(value != Labelled::OMITTED, field, message!("flaw-omitted-values").with("label", &limit.label))?;
             let others = self
                 .limits
                 .iter()

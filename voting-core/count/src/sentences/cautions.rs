@@ -202,6 +202,12 @@ impl Context<'_> {
     }
 }
 
+/// Whether one value of a label may be another spelling of the other, so that the two get a caution.
+#[must_use]
+pub fn may_be_same_value(one: &str, other: &str) -> bool {
+    look_alike(&words(one), &words(other))
+}
+
 /// Splits a value into words, without capitals, accents and punctuation.
 fn words(value: &str) -> Vec<Vec<char>> {
     let plain: Vec<char> = value.nfd().filter(|letter| !is_combining_mark(*letter)).flat_map(char::to_lowercase).collect();

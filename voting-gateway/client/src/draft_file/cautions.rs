@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use voting_api::full::NewContest;
-use voting_api::published_labels::{note_on_unselected_values, notes_on_spare_values};
+use voting_api::published_labels::notes_on_unselected_values;
 use voting_ballot_files::rules::{MAX_LABELS_BYTES, MAX_RULES_BYTES, RulesFile, read_labels_with_notes};
 use voting_core::election::CountMethodId;
 
@@ -46,8 +46,7 @@ fn unused_in_rules(question: &NewContest, files: &LocalFiles) -> Option<Vec<Stri
     notes.extend(rules.note_on_unused_labels(&table));
     notes.extend(rules.notes_on_replaced_labels(&table));
     rules.add_labels(table);
-    notes.extend(note_on_unselected_values(&rules.bylaws));
-    notes.extend(notes_on_spare_values(&rules.bylaws));
+    notes.extend(notes_on_unselected_values(&rules.bylaws));
     let mut options: Vec<String> = question.options.iter().map(|option| option.name.clone()).collect();
     if options.is_empty() {
         let present = CountMethodId::from(question.method);

@@ -106,3 +106,7 @@ it('does not claim that votes are being counted while a hidden tie may be waitin
   await show(<ResultNote election={election} sealing={sealing} final={false} />, ['sealed']);
   await screen.findByText(/If the count reaches a tie/);
 });
+
+it('says nothing of a value that is not published', () => {
+  expect(labelsIn(ruled({ candidates: [{ name: 'Ada', member: '…', region: 'North' }] }), 0)).toBe('region: North');
+});

@@ -45,7 +45,7 @@ impl Member<'_> {
         let asks_the_same = |other: &Limit| other.label == limit.label && (other.value.is_none() || other.value == limit.value);
         let was_asked =
             self.elected_in.name_of(self.holder).is_some() && self.elected_in.sheet.bylaws.limits.iter().any(asks_the_same);
-        was_asked || self.labels().is_some_and(|labels| labels.get(&limit.label).is_some())
+        was_asked || self.labels().is_some_and(|labels| labels.known(&limit.label).is_some())
     }
 }
 

@@ -171,7 +171,7 @@ fn limits_after(bylaws: &Bylaws, earlier: &Contest, winners: &[u16], seats: u16)
 /// none of its candidates stands again.
 pub(in crate::elections) fn after_round(limit: &Limit, bylaws: &Bylaws, sitting: &[&Labelled], seats: u16) -> Vec<Limit> {
     let mut limit = limit.clone();
-    for value in sitting.iter().filter_map(|winner| winner.get(&limit.label)) {
+    for value in sitting.iter().filter_map(|winner| winner.known(&limit.label)) {
         let held = limit.held.entry(value.to_owned()).or_default();
         *held = held.saturating_add(1);
     }
@@ -244,6 +244,13 @@ mod tests {
         let rules = json!({"limits": [{"label": "region", "value": "South", "at_most": 1}]});
         assert_eq!(after_ada(rules.clone(), &["Bob", "Cyd"]).unwrap()["limits"][0]["value"], "South");
         assert_eq!(after_ada(rules, &["Bob", "Dee"]).unwrap()["limits"][0], Value::Null);
+    }
+
+    #[test]
+    fn a_winner_whose_value_was_omitted_holds_no_seat_under_a_limit() {
+        let limit = Limit::at_most("region", 1).only_for("South");
+        let ada = Labelled::new("Ada").with("region", Labelled::OMITTED);
+        assert_eq!(after_round(&limit, &Bylaws::default(), &[&ada], 1), [limit]);
     }
 
     #[test]
