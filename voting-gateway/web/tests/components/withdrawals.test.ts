@@ -71,7 +71,11 @@ it('learns of a correction on entering the review, without a live update', async
   const id = await openElection('Corrected meanwhile', CANDIDATES);
   watchLive(id, true);
   await chooseBob(id);
-  const correction = { place: 'option', question: 0, option: 1, original: 'Bob', corrected: 'Rob', at: new Date().toISOString() };
+  const changes = [
+    { change: 'removed', text: 'Bob' },
+    { change: 'added', text: 'Rob' },
+  ];
+  const correction = { place: 'option', question: 0, option: 1, corrected: 'Rob', changes, at: new Date().toISOString() };
   alter<Election>(`/elections/${id}`, (election) => ({ ...election, corrections: [correction] }) as unknown as Election);
   await press('Continue');
   await sees(/Rob/);
