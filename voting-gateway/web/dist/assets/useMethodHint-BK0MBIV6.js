@@ -1,1 +1,0 @@
-import{o as e}from"./settings-BICEMTUa.js";import{dt as t}from"./ballot-A_Xj87Xl.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};
