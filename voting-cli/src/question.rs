@@ -3,7 +3,7 @@
 use voting_client::api::full;
 use voting_core::count::Edition;
 use voting_core::count::bylaws::{BallotKind, Bylaws, Labelled};
-use voting_core::count::internal::QuestionRules;
+use voting_core::count::internal::{QuestionRules, is_omitted};
 use voting_core::election::{BallotForm, Contest, CountMethodId, Precedence, Presentation, ProxyRules, Question, Terms};
 use voting_wording::Language;
 
@@ -115,7 +115,7 @@ fn people_on(list: &str, label: &str, bylaws: &Bylaws) -> String {
 /// Formats a candidate's labels, except one that is `known` already.
 fn labels(candidate: &Labelled, known: Option<&str>) -> String {
     let shown = candidate.labels.iter().filter(|(label, _)| Some(label.as_str()) != known && *label != Labelled::PERSON);
-    let shown = shown.filter(|(_, value)| *value != Labelled::OMITTED);
+    let shown = shown.filter(|(_, value)| !is_omitted(value));
     let shown: Vec<_> = shown.map(|(label, value)| format!("{label}: {value}")).collect();
     if shown.is_empty() { String::new() } else { format!(" ({})", shown.join(", ")) }
 }

@@ -72,5 +72,5 @@ async fn a_maximum_for_one_employer_stores_no_other() {
     let contest = json!({"title": "Board", "method": "approval", "options": options, "rules": rules});
     let (_, created) = gateway.post("/elections", Some(&token), json!({"title": "Board", "contests": [contest]})).await;
     assert_eq!(created["dropped_labels"], json!(["employer=Unemployed"]), "{created}");
-    assert_eq!(created["contests"][0]["rules"]["candidates"], employed("…"));
+    assert_eq!(created["contests"][0]["rules"]["candidates"], employed("≠ acme"));
 }

@@ -15,6 +15,7 @@ mod contradictions;
 mod flaw;
 mod limit;
 mod lists;
+pub(crate) mod omitted;
 mod tie_step;
 
 use std::borrow::Cow;
@@ -225,10 +226,6 @@ pub struct Labelled {
 impl Labelled {
     /// The label that identifies somebody across contests, if their name does not.
     pub const PERSON: &'static str = "person";
-    /// Stands in for a value that is not published, because the maximum that uses its label is for another one. The label itself stays,
-    /// to show that this candidate was not overlooked.
-    #[doc(hidden)]
-    pub const OMITTED: &'static str = "…";
 
     /// Creates a candidate without labels.
     #[must_use]
@@ -247,13 +244,6 @@ impl Labelled {
     #[must_use]
     pub fn get(&self, label: &str) -> Option<&str> {
         self.labels.get(label).map(String::as_str)
-    }
-
-    /// Returns the value of a label, unless it was omitted.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn known(&self, label: &str) -> Option<&str> {
-        self.get(label).filter(|value| *value != Self::OMITTED)
     }
 }
 

@@ -122,6 +122,7 @@ pub use traits::{Method, RankedMethod, SumMethod, Sums};
 pub mod internal {
     pub use crate::bylaws::bar::MAX_TERM;
     pub use crate::bylaws::check::MAX_ITEMS;
+    pub use crate::bylaws::omitted::{check_omitted, is_omitted, leaves_open, none_of};
     pub use crate::cause::{Cause, Message};
     #[allow(deprecated, reason = "voting-core exports it under its released path")]
     pub use crate::deprecated::CountError;

@@ -280,10 +280,6 @@ fn contradictions_are_refused_with_their_reason() {
             json!({"limits": [{"label": "sex", "at_most": 1}, {"label": "sex", "value": "m", "at_least": 2}], "candidates": sexes}),
             "may win at most 1",
         ),
-        (
-            json!({"limits": [{"label": "employer", "at_most": 1}], "candidates": labels("employer", &["Acme", "…", "…"])}),
-            "some were left out when the rules were saved",
-        ),
         (json!({"limits": [{"label": "employer", "at_most": 1}], "candidates": sexes}), "no candidate has the label `employer`"),
         (json!({"limits": [{"label": "sex", "value": "F", "at_least": 1}], "candidates": sexes}), "differ only in their capitals"),
         (json!({"conditions": [{"measure": "votes", "needs": "2/3"}]}), "2 winners cannot each have"),

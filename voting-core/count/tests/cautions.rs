@@ -37,6 +37,39 @@ fn labels_are_read_back_as_they_came_out() {
 }
 
 #[test]
+fn an_omitted_value_is_not_read_back() {
+    let limit = json!({"label": "firm", "value": "Acme", "at_most": 1, "held": {"Bolt": 1}});
+    let rules = limited(limit.clone(), &["Acme", "≠ acme", "≠ acme", "≠ acme"]);
+    assert_eq!(rules.check(&board()), Ok(()));
+    assert_eq!(english(&rules.sentences(&board(), true))[1], "The candidates by “firm”: Acme (Ada).");
+    assert!(rules.cautions(&board()).is_empty());
+    assert_eq!(
+        english(&limited(limit, &["≠ acme"]).cautions(&board())),
+        ["A rule is about “firm: Acme”, but no candidate has that label. Check the spelling."]
+    );
+}
+
+#[test]
+fn a_rule_that_needs_an_omitted_value_is_refused() {
+    let candidates = json!([{"name": "Ada", "firm": "Bolt"}, {"name": "Bob", "firm": "≠ acme ≠ bolt two"}]);
+    for mut rules in [
+        json!({"limits": [{"label": "firm", "at_most": 1}]}),
+        json!({"limits": [{"label": "firm", "value": "Bolt", "at_most": 1}]}),
+        json!({"limits": [{"label": "firm", "value": "Bolt", "at_least": 1}]}),
+        json!({"conditions": [{"measure": "votes", "needs": 5, "only": ["firm=Bolt"]}]}),
+        json!({"conditions": [{"measure": "votes", "needs": 5, "except": ["firm=Bolt"]}]}),
+    ] {
+        rules["candidates"] = candidates.clone();
+        let flaw = bylaws(rules).check(&board()).unwrap_err();
+        assert!(flaw.reason.starts_with("this rule needs to know `firm` for Bob"), "{flaw}");
+    }
+    for value in ["Acme", "Bolt Two"] {
+        let rules = json!({"limits": [{"label": "firm", "value": value, "at_most": 1}], "candidates": candidates});
+        assert_eq!(bylaws(rules).check(&board()), Ok(()));
+    }
+}
+
+#[test]
 fn values_that_look_alike_get_a_caution_but_no_refusal() {
     let cautions = |values: [&str; 2]| {
         let rules = limited(json!({"label": "firm", "at_most": 1}), &values);

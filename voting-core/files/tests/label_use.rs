@@ -54,6 +54,12 @@ fn a_condition_that_selects_nobody_is_refused_with_the_nearest_spelling() {
 }
 
 #[test]
+fn a_rule_about_an_omitted_value_is_not_called_idle() {
+    let error = elected(&condition("only = ['firm=Bolt']", "firm = '≠ acme'"), Edition::LATEST).unwrap_err();
+    assert!(error.contains("this rule needs to know `firm` for Ada"), "{error}");
+}
+
+#[test]
 fn a_label_of_its_people_cannot_select_a_list() {
     let file =
         read_rules(&format!("method = 'dhondt'\n{}", condition("except = ['minority=yes']", "list = 'Red', minority = 'yes'")));

@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use voting_core::count::bylaws::{Bylaws, Labelled, Limit, TieStep};
-use voting_core::count::internal::may_be_same_value;
+use voting_core::count::internal::{is_omitted, may_be_same_value, none_of};
+use voting_core::election::MAX_TITLE_BYTES;
 use voting_core::formats::rules::drop_unused_labels;
 use voting_core::text::{join_with_and, tidied};
 
@@ -32,7 +33,7 @@ pub fn drop_unneeded(bylaws: &mut Bylaws, options: &[String]) -> BTreeMap<String
             match fate_of(&given, label, value) {
                 Fate::Kept => continue,
                 Fate::Removed => candidate.labels.remove(label),
-                Fate::Replaced => candidate.labels.insert(label.clone(), Labelled::OMITTED.to_owned()),
+                Fate::Replaced => candidate.labels.insert(label.clone(), stand_in(&given, label)),
             };
             dropped.entry(format!("{label}={value}")).or_default().push(before.name.clone());
         }
@@ -98,7 +99,7 @@ fn fate_of(bylaws: &Bylaws, label: &str, value: &str) -> Fate {
         }
         if !is_reserved_seat(limit) {
             // A likely misspelling stays, and so does the caution about it.
-            if may_be_same_value(limited, value) || value == Labelled::OMITTED {
+            if may_be_same_value(limited, value) || is_omitted(value) {
                 return Fate::Kept;
             }
             fate = Fate::Replaced;
@@ -106,7 +107,21 @@ fn fate_of(bylaws: &Bylaws, label: &str, value: &str) -> Fate {
             fate = Fate::Removed;
         }
     }
-    if has_other_use(bylaws, label) { Fate::Kept } else { fate }
+    let is_too_long = fate == Fate::Replaced && stand_in(bylaws, label).len() > MAX_TITLE_BYTES;
+    if is_too_long || has_other_use(bylaws, label) { Fate::Kept } else { fate }
+}
+
+/// Returns what replaces the values of a label that no limit is about.
+fn stand_in(bylaws: &Bylaws, label: &str) -> String {
+    let mut values = Vec::new();
+    for limit in bylaws.limits.iter().filter(|limit| is_same(&limit.label, label)) {
+        if let Some(value) = limit.value.as_deref()
+            && !values.contains(&value)
+        {
+            values.push(value);
+        }
+    }
+    none_of(&values)
 }
 
 /// Whether anything but a limit goes by a label.
@@ -140,7 +155,7 @@ pub fn lost_labels(earlier: &[Bylaws], current: &[Bylaws]) -> Vec<EarlierLabel> 
     let mut lost: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
     for candidate in earlier.iter().flat_map(|bylaws| &bylaws.candidates) {
         for (label, value) in &candidate.labels {
-            if value != Labelled::OMITTED && !kept.contains(&[folded(&candidate.name), folded(label), folded(value)]) {
+            if !is_omitted(value) && !kept.contains(&[folded(&candidate.name), folded(label), folded(value)]) {
                 lost.entry(label.clone()).or_default().insert(candidate.name.clone());
             }
         }
@@ -192,9 +207,17 @@ mod tests {
         assert_eq!(notes_on_unselected_values(&bylaws), [note]);
         let dropped = drop_unneeded(&mut bylaws, &options());
         assert_eq!(format!("{dropped:?}"), r#"{"employer=Globex": ["Cyd"], "employer=Unemployed": ["Bob"]}"#);
-        assert_eq!(bylaws, with_maximum(["Acme", "…", "…"]));
+        assert_eq!(bylaws, with_maximum(["Acme", "≠ acme", "≠ acme"]));
         assert!(notes_on_unselected_values(&bylaws).is_empty());
         assert!(drop_unneeded(&mut bylaws, &options()).is_empty());
+    }
+
+    #[test]
+    fn an_omitted_value_rules_out_that_of_every_limit() {
+        let mut bylaws = with_maximum(["Acme", "Globex", "Initech"]);
+        bylaws.limits.push(Limit::at_least("employer", 1).only_for("Globex"));
+        drop_unneeded(&mut bylaws, &options());
+        assert_eq!(bylaws.candidates, with_maximum(["Acme", "Globex", "≠ acme ≠ globex"]).candidates);
     }
 
     #[test]
@@ -205,7 +228,7 @@ mod tests {
 
     #[test]
     fn an_omitted_value_is_not_lost_when_it_is_entered_again() {
-        assert!(lost_labels(&[with_maximum(["Acme", "…", "…"])], &[with_maximum(["Acme", "Acme", "…"])]).is_empty());
+        assert!(lost_labels(&[with_maximum(["Acme", "≠ acme", "≠ acme"])], &[with_maximum(["Acme", "Acme", "≠ acme"])]).is_empty());
     }
 
     #[test]

@@ -62,7 +62,7 @@ flaw-text = Ein Name oder Merkmal ist leer oder zu lang, oder enthält ein unsic
 
 flaw-each-room = Für jeden Wert von „{ $label }“ ist die Mindestzahl an Sitzen { $wanted }, die Höchstzahl aber { $room }.
 flaw-capitals = „{ $first }={ $spelling }“ und „{ $label }={ $value }“ unterscheiden sich nur in der Groß- und Kleinschreibung. Schreiben Sie beides gleich.
-flaw-omitted-values = Diese Grenze braucht bei allen das Merkmal „{ $label }“, doch einige Werte sind beim Speichern entfallen. Tragen Sie sie anstelle von „…“ wieder ein.
+flaw-omitted-values = Diese Regel braucht das Merkmal „{ $label }“ von { $name }, doch es ist beim Speichern entfallen. Tragen Sie überall dort den echten Wert ein, wo „≠“ steht.
 flaw-idle-rule = Niemand hat das Merkmal „{ $label }“. Diese Regel hätte deshalb keine Wirkung.
 flaw-room = Für „{ $value }“ ist die Mindestzahl an Sitzen { $wanted }, die Höchstzahl aber { $room }.
 flaw-minimums = Die Mindestzahlen für „{ $label }“ ergeben zusammen { $sum } Sitze, die Frage hat aber nur { $seats }.

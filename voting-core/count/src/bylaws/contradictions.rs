@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 
 use super::check::check_limit;
-use super::{Base, Bylaws, Condition, Flaw, Labelled, Limit, Measure, TieStep};
+use super::omitted::check_omitted;
+use super::{Base, Bylaws, Condition, Flaw, Limit, Measure, TieStep};
 use crate::english::message;
 use crate::{BallotForm, Contest, CountMethodId};
 
@@ -16,6 +17,7 @@ impl Bylaws {
     pub fn check(&self, contest: &Contest) -> Result<(), Flaw> {
         self.check_applicable(contest)?;
         self.check_spellings()?;
+        check_omitted(self)?;
         for (at, limit) in self.limits.iter().enumerate() {
             let field = format!("limits[{at}]");
             if !limit.reserves_seats() {
@@ -87,8 +89,6 @@ impl Bylaws {
 
     fn check_meant(&self, limit: &Limit, field: &str) -> Result<(), Flaw> {
         for value in limit.values(&self.candidates) {
-            // All the omitted values would count as one.
-            Flaw::require(value != Labelled::OMITTED, field, message!("flaw-omitted-values").with("label", &limit.label))?;
             let others = self
                 .limits
                 .iter()

@@ -153,7 +153,8 @@ impl Context<'_> {
         // A limit on a label that nobody has is refused, unless it reserves seats. A condition is not, if nominations or a run-off
         // have made the ballot.
         let is_refused = self.bylaws.limits.iter().any(|limit| limit.label == label && !limit.reserves_seats());
-        let has_candidates = !values.is_empty() || (!is_refused && !self.contest.options.is_empty());
+        let is_given = self.bylaws.candidates.iter().any(|candidate| candidate.get(label).is_some());
+        let has_candidates = is_given || (!is_refused && !self.contest.options.is_empty());
         let held = self.bylaws.limits.iter().filter(|limit| limit.label == label).flat_map(|limit| limit.held.keys());
         for value in named.iter().flatten().copied().chain(held.map(String::as_str)) {
             if !values.contains(&value) {

@@ -2,6 +2,8 @@
 
 use super::phrases::{Context, detailed, first_of, grouped, some_of, tag};
 use super::{Argument, Sentence};
+use crate::bylaws::Labelled;
+use crate::bylaws::omitted::{is_omitted, leaves_open};
 
 /// The most values of one label that are shown. It is generous, because the rare value is the one to look at.
 const MAX_VALUES: usize = 40;
@@ -16,7 +18,7 @@ impl<'a> Context<'a> {
                 continue;
             }
             let named = limits.iter().flat_map(|limit| limit.value.iter().chain(limit.held.keys()));
-            let unused = grouped(named.filter(|named| values.iter().all(|(value, _)| value != named)).map(|value| (value, ())));
+            let unused = grouped(named.filter(|named| self.has_nobody(label, named)).map(|value| (value, ())));
             let unused: Vec<Argument> = unused.into_iter().map(|(value, _)| tag(label, value).into()).collect();
             let unused = (!unused.is_empty()).then(|| Sentence::new("label-unused").with("tags", some_of(unused)));
             let without = self.without(label);
@@ -28,9 +30,16 @@ impl<'a> Context<'a> {
         sentences
     }
 
-    /// Returns each value of a label, with the candidates who have it.
+    /// Whether no candidate has a value, as far as the rules still show.
+    fn has_nobody(self, label: &str, value: &str) -> bool {
+        let may_have_it = |candidate: &Labelled| candidate.get(label) == Some(value) || leaves_open(candidate, label, Some(value));
+        !self.bylaws.candidates.iter().any(may_have_it)
+    }
+
+    /// Returns each published value of a label, with the candidates who have it.
     pub(super) fn values(self, label: &str) -> Vec<(&'a str, Vec<&'a str>)> {
-        grouped(self.bylaws.candidates.iter().filter_map(|candidate| Some((candidate.get(label)?, candidate.name.as_str()))))
+        let given = self.bylaws.candidates.iter().filter_map(|candidate| Some((candidate.get(label)?, candidate.name.as_str())));
+        grouped(given.filter(|(value, _)| !is_omitted(value)))
     }
 
     pub(super) fn without(self, label: &str) -> Vec<Argument> {

@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 
 use voting_count::bylaws::{Bylaws, Flaw, Labelled, Limit, Lists, TieStep};
-use voting_count::internal::{Cause, Message};
+use voting_count::internal::{Cause, Message, check_omitted, is_omitted};
 use voting_count::text::join_with_and;
 
 use super::RulesFile;
@@ -20,9 +20,10 @@ const MAX_LISTED: usize = 10;
 ///
 /// # Errors
 /// A [`Flaw`] if a condition's `only` or `except` selects nobody, if a maximum is for nobody, if a rule's label is misspelt, or if a
-/// step for ties would compare numbers with dates.
+/// step for ties would compare numbers with dates. Also if a rule needs a value that was omitted.
 #[doc(hidden)]
 pub fn check_labels(bylaws: &Bylaws, options: &[String]) -> Result<(), Flaw> {
+    check_omitted(bylaws)?;
     for (at, condition) in bylaws.conditions.iter().enumerate() {
         for (field, items) in [("only", &condition.only), ("except", &condition.except)] {
             let Some(first) = items.first() else { continue };
@@ -199,7 +200,9 @@ fn why_nobody(bylaws: &Bylaws, field: &str, item: &str) -> Cause {
 
 fn advice(typed: &str, known: BTreeSet<&str>, listing: &'static Message) -> Cause {
     let known: Vec<&str> = known.into_iter().collect();
-    if let Some(near) = nearest(typed, &known) {
+    if let Some(near) = nearest(typed, &known)
+        && !is_omitted(near)
+    {
         return message!("flaw-respell").with("near", cut(near));
     }
     let listed = known.iter().take(MAX_LISTED).map(|word| message!("flaw-quoted").with("text", cut(word)));

@@ -7,8 +7,8 @@ import type { Bylaws, Labelled } from 'voting-sdk/bylaws/types';
 /** `useTranslated` keeps the `listed` options, because the rules know them by those names. `shown` is a voter's drawn order. */
 export type ShownContest = Contest & { listed?: Contest['options']; shown?: number[] | null; corrections?: Correction[] };
 
-/** Stands in for a value that is not published. */
-const OMITTED = '…';
+/** Whether a label only says which values it does not have, because its own is not published. */
+export const isOmitted = (value: string): boolean => value.startsWith('≠ ');
 
 const asListed = (contest: ShownContest): Contest => ({ ...contest, options: contest.listed ?? contest.options });
 
@@ -26,7 +26,7 @@ function onlyForTies({ ties = [], limits = [], conditions = [] }: Bylaws): strin
 function describe(contest: Contest, candidate: Labelled | undefined): string {
   const { lists } = rulesOf(contest);
   const skipped = ['name', lists && (lists.label ?? 'list'), ...onlyForTies(rulesOf(contest))];
-  const labels = Object.entries(candidate ?? {}).filter(([label, value]) => !skipped.includes(label) && value !== OMITTED);
+  const labels = Object.entries(candidate ?? {}).filter(([label, value]) => !skipped.includes(label) && !isOmitted(value));
   return labels.map(([label, value]) => `${label}: ${value}`).join(' · ');
 }
 

@@ -108,5 +108,5 @@ it('does not claim that votes are being counted while a hidden tie may be waitin
 });
 
 it('says nothing of a value that is not published', () => {
-  expect(labelsIn(ruled({ candidates: [{ name: 'Ada', member: '…', region: 'North' }] }), 0)).toBe('region: North');
+  expect(labelsIn(ruled({ candidates: [{ name: 'Ada', member: '≠ no', region: 'North' }] }), 0)).toBe('region: North');
 });

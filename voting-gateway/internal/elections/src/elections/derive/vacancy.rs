@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use voting_api::{NO_END, NO_START, VoteDifference, is_kept_place, takes_all};
 use voting_core::count::MajorityBase;
 use voting_core::count::bylaws::{Base, Bylaws, IfTooFew, Labelled, Limit, Measure, NamedSeats};
+use voting_core::count::internal::leaves_open;
 use voting_core::election::{Charter, Contest, Terms, Timing};
 use voting_core::state::ElectionState;
 use voting_gateway_rolls::current_charter::standing;
@@ -45,7 +46,9 @@ impl Member<'_> {
         let asks_the_same = |other: &Limit| other.label == limit.label && (other.value.is_none() || other.value == limit.value);
         let was_asked =
             self.elected_in.name_of(self.holder).is_some() && self.elected_in.sheet.bylaws.limits.iter().any(asks_the_same);
-        was_asked || self.labels().is_some_and(|labels| labels.known(&limit.label).is_some())
+        let says_so =
+            |labels: &Labelled| labels.get(&limit.label).is_some() && !leaves_open(labels, &limit.label, limit.value.as_deref());
+        was_asked || self.labels().is_some_and(says_so)
     }
 }
 

@@ -6,7 +6,7 @@ use voting_api::RunOffBar;
 use voting_api::codes::Code;
 use voting_core::count::bylaws::{Bylaws, IfTooFew, Labelled, Limit, Measure, TieStep};
 use voting_core::count::findings::{ConditionResult, Findings, Reason};
-use voting_core::count::internal::Seating;
+use voting_core::count::internal::{Seating, is_omitted};
 use voting_core::election::{Contest, Phase};
 use voting_core::ids::Digest;
 use voting_core::state::ElectionState;
@@ -171,7 +171,10 @@ fn limits_after(bylaws: &Bylaws, earlier: &Contest, winners: &[u16], seats: u16)
 /// none of its candidates stands again.
 pub(in crate::elections) fn after_round(limit: &Limit, bylaws: &Bylaws, sitting: &[&Labelled], seats: u16) -> Vec<Limit> {
     let mut limit = limit.clone();
-    for value in sitting.iter().filter_map(|winner| winner.known(&limit.label)) {
+    for value in sitting.iter().filter_map(|winner| winner.get(&limit.label)) {
+        if is_omitted(value) {
+            continue;
+        }
         let held = limit.held.entry(value.to_owned()).or_default();
         *held = held.saturating_add(1);
     }
@@ -249,7 +252,7 @@ mod tests {
     #[test]
     fn a_winner_whose_value_was_omitted_holds_no_seat_under_a_limit() {
         let limit = Limit::at_most("region", 1).only_for("South");
-        let ada = Labelled::new("Ada").with("region", Labelled::OMITTED);
+        let ada = Labelled::new("Ada").with("region", "≠ south");
         assert_eq!(after_round(&limit, &Bylaws::default(), &[&ada], 1), [limit]);
     }
 

@@ -20,3 +20,7 @@ it('finds a label that a nominee did not agree to, and one that they have lost',
 it('says nothing of an agreed label, a blank, or a candidate who was not nominated', () => {
   expect([mismatches('Woman', [WOMAN]), mismatches(' '), mismatches('woman', undefined, 'Bea')]).toEqual([[], [], []]);
 });
+
+it('says nothing of a value that is not published', () => {
+  expect(mismatches('≠ man')).toEqual([]);
+});

@@ -1,5 +1,6 @@
 /** Compares the labels in a draft with those that its nominees have agreed to. */
 import type { NominationList } from '../../nominations/service';
+import { isOmitted } from '../../ruled/people';
 import type { QuestionDraft } from '../model';
 
 export interface LabelMismatch {
@@ -25,7 +26,7 @@ export function labelMismatches(
     const nomination = admitted.find(({ post }) => own === undefined || post === own.number);
     if (nomination === undefined) continue;
     const agreed = nomination.stands_for ?? [];
-    const filled = Object.entries(option.labels ?? {}).filter(([, value]) => value.trim() !== '');
+    const filled = Object.entries(option.labels ?? {}).filter(([, value]) => value.trim() !== '' && !isOmitted(value));
     const given = filled.map(([label, value]) => `${label}=${value.trim()}`);
     for (const label of given) if (!has(agreed, label)) found.push({ kind: 'unseen', name, label });
     for (const label of own?.reserved_for ?? [])
