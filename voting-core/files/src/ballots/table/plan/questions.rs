@@ -4,7 +4,8 @@
 //! several questions, of which the user must choose one.
 
 use super::super::super::answers::{Side, are_opposites, side};
-use super::super::vocabulary::{Heading, folded, in_brackets};
+use super::super::totals::names_votes;
+use super::super::vocabulary::{Heading, folded, in_brackets, names_a_weight};
 use super::{Layout, Row, Table};
 use crate::ballots::words::non_vote;
 use crate::ballots::{Advice, ReadError, Reason, Setting, listed};
@@ -24,12 +25,7 @@ impl Table<'_> {
     /// Corrects the kinds that a heading alone suggests, where the answers around it show otherwise.
     pub(super) fn reconsider_headings(&mut self) {
         let ayes: Vec<&String> = self.head.names.iter().filter(|name| side(name) == Some(Side::For)).collect();
-        let is_from_a_poll = self.head.names.iter().any(|name| is_question(name) || folded(name) == "user email");
         for ((kind, name), stats) in self.kinds.iter_mut().zip(&self.head.names).zip(&self.column_stats) {
-            // Elsewhere, the users may be the candidates.
-            if is_from_a_poll && folded(name) == "user name" {
-                *kind = Heading::Voter;
-            }
             let is_sentence = is_question(name) || name.split(' ').count() >= WORDS_OF_A_SENTENCE;
             let holds_votes = match kind {
                 // Beside `Yes`, `No` is not short for "number", unless it numbers the rows.
@@ -44,6 +40,28 @@ impl Table<'_> {
                 *kind = Heading::Other;
             }
         }
+        if let Some(users) = self.head.names.iter().position(|name| folded(name) == "user name")
+            && self.has_choices_beside(users)
+        {
+            self.kinds[users] = Heading::Voter;
+        }
+    }
+
+    /// Whether another column says whom the votes are for. If none does, the users in this one are the candidates.
+    fn has_choices_beside(&self, users: usize) -> bool {
+        let has_totals = self.head.names.iter().any(|name| names_votes(name) && !names_a_weight(name));
+        for (column, kind) in self.kinds.iter().enumerate() {
+            let has_choices = match kind {
+                Heading::Rank { .. } | Heading::CandidateOfLine => true,
+                // Beside totals, it may describe the candidates.
+                Heading::Other | Heading::BareNumber(_) => !has_totals || is_question(self.name(column)),
+                _ => false,
+            };
+            if has_choices && column != users {
+                return true;
+            }
+        }
+        false
     }
 
     /// Refuses a first row that names no voter, unlike all others, and continues the headings. It would be an extra ballot.
