@@ -311,7 +311,7 @@ macro_rules! message {
     ("flaw-no-stages") => { &$crate::internal::Message { id: "flaw-no-stages", english: "this method has no stages" } };
     ("flaw-not-people") => { &$crate::internal::Message { id: "flaw-not-people", english: "this needs a question that elects people" } };
     ("flaw-not-stv") => { &$crate::internal::Message { id: "flaw-not-stv", english: "this applies only to limits in a count that transfers votes" } };
-    ("flaw-omitted-values") => { &$crate::internal::Message { id: "flaw-omitted-values", english: "this rule needs to know `{label}` for {name}, but that was left out when the rules were saved. Enter the real value wherever one begins with `≠`" } };
+    ("flaw-omitted-values") => { &$crate::internal::Message { id: "flaw-omitted-values", english: "this rule needs to know `{label}` for {name}, but that was left out when the rules were saved. Replace each value that begins with `≠` with the real one" } };
     ("flaw-on-no-list") => { &$crate::internal::Message { id: "flaw-on-no-list", english: "`{name}` is on none of the lists; the label `{label}` must name one" } };
     ("flaw-one-vote") => { &$crate::internal::Message { id: "flaw-one-vote", english: "a ballot has one vote, so {seats} winners cannot each have {bar} of them" } };
     ("flaw-pairs-lot") => { &$crate::internal::Message { id: "flaw-pairs-lot", english: "ranked pairs draws a lot between equal victories, so its last step for ties must be `lot`" } };

@@ -135,7 +135,7 @@ pub mod internal {
         Choice, Contender, Counted, Crowd, Figures, OfficeHolder, Question, QuestionRules, Seating, TieOutlook,
     };
     pub use crate::question::{ABSTAINING, ABSTENTIONS, NO, NONE_OF_THESE, YES};
-    pub use crate::sentences::cautions::may_be_same_value;
+    pub use crate::sentences::spelling::may_be_same_value;
     pub use crate::sides::Sides;
     pub use crate::sorting::SharedSort;
 }

@@ -18,7 +18,7 @@
 //! assert_eq!(bylaws.sentences(&contest, false)[0].to_string(), "At most 2 of the winners may have the same employer.");
 //! ```
 
-pub(crate) mod cautions;
+mod cautions;
 mod conditions;
 mod english;
 mod figures;
@@ -26,6 +26,7 @@ mod labels;
 mod phrases;
 mod rules;
 mod seats;
+pub(crate) mod spelling;
 mod stakes;
 mod ties;
 mod working;

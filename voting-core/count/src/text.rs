@@ -137,20 +137,27 @@ pub fn is_same_name(one: &str, other: &str) -> bool {
     distinct_part(one) == distinct_part(other)
 }
 
-/// Whether a name has what a wrong encoding leaves: `MÃ¼ller`, `DvoÅ™ak`, `M?ller`, `Wa³êsa`.
+/// Whether a name has what a wrong encoding leaves: `MÃ¼ller`, `Oâ€™Neil`, `Ren√©`, `M?ller`, `?ukasz`, `Wa³êsa`.
 #[doc(hidden)]
 #[must_use]
 pub fn is_garbled(name: &str) -> bool {
-    let is_symbol = |c: char| matches!(c, '?' | '¡'..='³' | 'µ' | '¶' | '¸' | '¹' | '¼'..='¿' | '‰' | '„' | '√' | '™');
-    let letters: Vec<char> = name.chars().chain([' ']).collect();
-    for window in letters.windows(3) {
+    let is_symbol = |c: char| matches!(c, '?' | '¡'..='±' | '³' | 'µ' | '¶' | '¸' | '¹' | '¼'..='¿' | '‰' | '„' | '√');
+    let padded: Vec<char> = [' '].into_iter().chain(name.chars()).chain([' ']).collect();
+    for window in padded.windows(3) {
         let &[before, c, after] = window else { continue };
-        let is_split_letter = (before == 'Ã' && !c.is_ascii()) || (matches!(before, 'Ä' | 'Å') && matches!(c, '¡'..='¿'));
-        if is_split_letter || (before.is_alphabetic() && is_symbol(c) && after.is_alphabetic()) {
+        // UTF-8 has several bytes for a letter, and Windows or an old Mac shows each of them.
+        let is_split = match c {
+            'Ã' | '√' => !after.is_ascii(),
+            'Ä' | 'Å' => matches!(after, '¡'..='¿' | '™'),
+            'â' => after == '€',
+            _ => false,
+        };
+        let replaces_letter = after.is_alphabetic() && ((before.is_alphabetic() && is_symbol(c)) || (before == ' ' && c == '?'));
+        if is_split || replaces_letter || c == char::REPLACEMENT_CHARACTER {
             return true;
         }
     }
-    name.contains('\u{fffd}')
+    false
 }
 
 /// Returns a name without its joiners, for comparison.

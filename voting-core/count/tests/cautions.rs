@@ -37,12 +37,20 @@ fn labels_are_read_back_as_they_came_out() {
 }
 
 #[test]
+fn a_garbled_value_looks_like_the_right_one() {
+    let rules = limited(json!({"label": "firm", "at_most": 1}), &["Müller AG", "MÃ¼ller AG", "Miller SA", "Zed"]);
+    let cautions = english(&rules.cautions(&board()));
+    assert!(cautions.len() == 1 && cautions[0].contains("MÃ¼ller AG"), "{cautions:?}");
+}
+
+#[test]
 fn an_omitted_value_is_not_read_back() {
     let limit = json!({"label": "firm", "value": "Acme", "at_most": 1, "held": {"Bolt": 1}});
     let rules = limited(limit.clone(), &["Acme", "≠ acme", "≠ acme", "≠ acme"]);
     assert_eq!(rules.check(&board()), Ok(()));
     assert_eq!(english(&rules.sentences(&board(), true))[1], "The candidates by “firm”: Acme (Ada).");
     assert!(rules.cautions(&board()).is_empty());
+    assert!(limited(json!({"label": "firm", "value": "Bolt", "at_most": 1}), &["≠ acme"]).cautions(&board()).is_empty());
     assert_eq!(
         english(&limited(limit, &["≠ acme"]).cautions(&board())),
         ["A rule is about “firm: Acme”, but no candidate has that label. Check the spelling."]
@@ -58,6 +66,7 @@ fn a_rule_that_needs_an_omitted_value_is_refused() {
         json!({"limits": [{"label": "firm", "value": "Bolt", "at_least": 1}]}),
         json!({"conditions": [{"measure": "votes", "needs": 5, "only": ["firm=Bolt"]}]}),
         json!({"conditions": [{"measure": "votes", "needs": 5, "except": ["firm=Bolt"]}]}),
+        json!({"ties": [{"lowest": "firm"}, "lot"]}),
     ] {
         rules["candidates"] = candidates.clone();
         let flaw = bylaws(rules).check(&board()).unwrap_err();

@@ -437,8 +437,12 @@ fn offices_in_brackets_and_other_spellings_get_a_note() {
     assert_has(&plain("", offices).unwrap().1, "if the words in brackets are offices");
     let ballots = |other: &str| plain("", &format!("Voter,Vote|1,Ada|2,Ada|3,Jörg Müller|4,{other}")).unwrap().1;
     assert_has(&ballots("Joerg Mueller"), "are counted as different candidates");
-    for garbled in ["JÃ¶rg MÃ¼ller", "WeiÃŸ", "Ã–zdemir", "DvoÅ™ak", "MiloÅ¡", "J\u{fffd}rg", "J?rg"] {
+    for garbled in ["JÃ¶rg MÃ¼ller", "WeiÃŸ", "Ã–zdemir", "DvoÅ™ak", "MiloÅ¡", "J\u{fffd}rg", "J?rg", "Oâ€™Neil", "Ren√©", "?ukasz"]
+    {
         assert_has(&ballots(garbled), "looks garbled");
+    }
+    for name in ["Acme™Pro", "H²O Club", "JOÃO", "Åsa Älv", "Who?"] {
+        assert!(!ballots(name).contains("garbled"), "{name}");
     }
 }
 
@@ -553,10 +557,19 @@ fn a_second_answer_in_the_report_of_a_video_call_is_named() {
 }
 
 #[test]
-fn user_names_are_the_candidates_unless_a_poll_has_asked_them() {
+fn user_names_are_the_candidates_unless_another_column_has_votes() {
     assert_eq!(plain("", "User Name,Votes|ada,5|bob,3").unwrap().0, plain("", "Candidate,Votes|ada,5|bob,3").unwrap().0);
+    assert_eq!(plain("", "Rank,User Name,Votes|1,ada,5|2,bob,3").unwrap().0, plain("", "Candidate,Votes|ada,5|bob,3").unwrap().0);
     assert_eq!(plain("", "User name|ada|bob|ada").unwrap().0, plain("", "Candidate|ada|bob|ada").unwrap().0);
-    assert_has(&plain("", "User Name,Chair?|Kim,Ada|Max,Bob|Kim,Ada").unwrap().1, "Kim appears more than once");
+    for polled in [
+        "User Name,Chair?|Kim,Ada|Max,Bob|Kim,Ada",
+        "User Name,Chair|Kim,Ada|Max,Bob|Kim,Ada",
+        "User Name,Vote|Kim,Ada|Max,Bob|Kim,Ada",
+        "User Name,Weight,Vote|Kim,5,Ada|Max,3,Bob|Kim,5,Ada",
+        "User Name,First choice,Second choice|Kim,Ada,Bob|Max,Bob,Ada|Kim,Ada,Bob",
+    ] {
+        assert_has(&plain("", polled).unwrap().1, "Kim appears more than once");
+    }
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Makes a new question and its own rules fit each other, as a gateway does. It needs the feature `rules-files`.
 
 use voting_core::count::bylaws::{Bylaws, Flaw};
+use voting_core::count::internal::check_omitted;
 use voting_core::count::{BallotForm, CountMethodId, Thresholds};
 use voting_core::declared::is_beyond_casting_vote;
 use voting_core::election::MAX_SCORE;
@@ -66,6 +67,8 @@ pub fn fitted(contest: &mut NewContest, file: &RulesFile, venue: Venue) -> Resul
     let is_complete = contest.nominated != Some(true) && !names.is_empty() && names.len() == contest.options.len();
     if is_complete {
         check_labels(&bylaws, &names)?;
+    } else {
+        check_omitted(&bylaws)?;
     }
     // Labels are public for good.
     drop_unneeded(&mut bylaws, &names);
@@ -118,6 +121,14 @@ mod tests {
         let rules = "conditions = [{ measure = 'votes', needs = '3/4', only = ['majority=3:1'] }]";
         assert_eq!(fit(rules, false).err().map(|flaw| flaw.field).as_deref(), Some("conditions[0].only"));
         assert_eq!(fit(rules, true).map(|bylaws| bylaws.conditions.len()), Ok(1));
+    }
+
+    #[test]
+    fn a_seat_cannot_be_reserved_for_what_an_omitted_value_may_be() {
+        let rules = "limits = [{ label = 'firm', value = 'Bolt', at_least = 1 }]\ncandidates = [{ name = 'Ada', firm = '≠ acme' }]";
+        for is_nominated in [false, true] {
+            assert_eq!(fit(rules, is_nominated).err().map(|flaw| flaw.field).as_deref(), Some("limits[0]"));
+        }
     }
 
     #[test]

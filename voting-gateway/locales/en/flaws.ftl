@@ -66,7 +66,7 @@ flaw-text = a name or label { $error }
 
 flaw-each-room = each `{ $label }` is to win at least { $wanted } of the seats, but can win at most { $room }
 flaw-capitals = `{ $first }={ $spelling }` and `{ $label }={ $value }` differ only in their capitals; spell them alike
-flaw-omitted-values = this rule needs to know `{ $label }` for { $name }, but that was left out when the rules were saved. Enter the real value wherever one begins with `≠`
+flaw-omitted-values = this rule needs to know `{ $label }` for { $name }, but that was left out when the rules were saved. Replace each value that begins with `≠` with the real one
 flaw-idle-rule = no candidate has the label `{ $label }`, so this rule would do nothing
 flaw-room = `{ $value }` is to win at least { $wanted } of the seats, but may win at most { $room }
 flaw-minimums = the minimums for `{ $label }` add up to { $sum } seats, but the question fills { $seats }

@@ -3,7 +3,7 @@
 //! Such a value is replaced by what it is not: `≠ acme`. That shows that the candidate was not overlooked. It also shows when a later
 //! rule asks for more than is still known.
 
-use super::{Bylaws, Flaw, Labelled};
+use super::{Bylaws, Flaw, Labelled, TieStep};
 use crate::english::message;
 
 const NOT: &str = "≠ ";
@@ -46,6 +46,11 @@ pub fn check_omitted(bylaws: &Bylaws) -> Result<(), Flaw> {
             if let Some((label, value)) = item.split_once('=') {
                 check_known(bylaws, label, Some(value), &format!("conditions[{at}]"))?;
             }
+        }
+    }
+    for (at, step) in bylaws.ties.iter().enumerate() {
+        if let TieStep::Lowest(label) = step {
+            check_known(bylaws, label, None, &format!("ties[{at}]"))?;
         }
     }
     if let Some(lists) = &bylaws.lists {

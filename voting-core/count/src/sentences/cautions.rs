@@ -2,10 +2,8 @@
 
 use std::ops::RangeInclusive;
 
-use unicode_normalization::UnicodeNormalization;
-use unicode_normalization::char::is_combining_mark;
-
 use super::phrases::{Context, grouped, some_of, tag};
+use super::spelling::Spelling;
 use super::{Argument, Sentence};
 use crate::bylaws::{Base, Condition, IfExhausted, Measure, TieStep};
 use crate::question::{Meaning, meaning};
@@ -13,8 +11,6 @@ use crate::{Comparison, CountMethodId, MajorityBase, Role};
 
 /// The most cautions of one kind about one label. With more, the whole table needs another look anyway.
 const MAX_CAUTIONS: usize = 10;
-/// Shorter words are codes, such as `F` and `M`, which differ by one letter on purpose.
-const MIN_LETTERS: usize = 3;
 const YEARS: RangeInclusive<u32> = 1900..=2100;
 /// The numbers by which spreadsheets store the dates from 1927 to 2064.
 const SPREADSHEET_DAYS: RangeInclusive<u32> = 10_000..=60_000;
@@ -160,13 +156,16 @@ impl Context<'_> {
             if !values.contains(&value) {
                 values.push(value);
                 // It is nothing unusual that no candidate is like a sitting member.
-                let is_odd = has_candidates && named.contains(&Some(value)) && cautions.len() < MAX_CAUTIONS;
+                let is_odd = has_candidates
+                    && named.contains(&Some(value))
+                    && self.has_nobody(label, value)
+                    && cautions.len() < MAX_CAUTIONS;
                 cautions.extend(is_odd.then(|| Sentence::new("caution-unused").with("tag", tag(label, value))));
             }
         }
-        let folded: Vec<_> = values.iter().map(|value| words(value)).collect();
+        let spellings: Vec<_> = values.iter().map(|value| Spelling::of(value)).collect();
         let pairs = (0..values.len()).flat_map(|other| (0..other).map(move |one| (one, other)));
-        let alike = pairs.filter(|(one, other)| look_alike(&folded[*one], &folded[*other])).take(MAX_CAUTIONS);
+        let alike = pairs.filter(|(one, other)| spellings[*one].is_like(&spellings[*other])).take(MAX_CAUTIONS);
         cautions.extend(alike.map(|(one, other)| {
             Sentence::new("caution-alike").with("one", tag(label, values[one])).with("other", tag(label, values[other]))
         }));
@@ -201,70 +200,4 @@ impl Context<'_> {
         };
         self.bylaws.ballot.is_yes_no() && !self.question().conditions().iter().any(asks_for_half)
     }
-}
-
-/// Whether one value of a label may be another spelling of the other, so that the two get a caution.
-#[must_use]
-pub fn may_be_same_value(one: &str, other: &str) -> bool {
-    look_alike(&words(one), &words(other))
-}
-
-/// Splits a value into words, without capitals, accents and punctuation.
-fn words(value: &str) -> Vec<Vec<char>> {
-    let plain: Vec<char> = value.nfd().filter(|letter| !is_combining_mark(*letter)).flat_map(char::to_lowercase).collect();
-    plain.split(|letter| !letter.is_alphanumeric()).filter(|word| !word.is_empty()).map(<[char]>::to_vec).collect()
-}
-
-fn look_alike(one: &[Vec<char>], other: &[Vec<char>]) -> bool {
-    let mut different = one.iter().zip(other).filter(|(one, other)| one != other);
-    let is_near =
-        |(one, other): (&Vec<char>, &Vec<char>)| is_slip(one, other) || is_short_for(one, other) || is_short_for(other, one);
-    let has_one_slip = different.next().is_some_and(is_near) && different.next().is_none();
-    (has_one_slip && one.len() == other.len())
-        || (!one.is_empty() && one.iter().flatten().eq(other.iter().flatten()))
-        || is_longer_form(one, other)
-        || (says_yes(one) && says_yes(other))
-}
-
-fn says_yes(value: &[Vec<char>]) -> bool {
-    let text: String = value.iter().flatten().collect();
-    text == "x" || meaning(&text) == Some(Meaning::Yes)
-}
-
-/// Whether a word is an initial or a contraction of another, as "F" and "St" are, or only lacks its leading zeros.
-fn is_short_for(short: &[char], long: &[char]) -> bool {
-    if short.iter().all(char::is_ascii_digit) {
-        return long.strip_suffix(short).is_some_and(|zeros| zeros.iter().all(|digit| *digit == '0'));
-    }
-    let is_a_word = long.len() >= MIN_LETTERS && long.iter().all(|letter| letter.is_alphabetic());
-    match short {
-        [initial] => is_a_word && long.first() == Some(initial),
-        [first, last] => is_a_word && long.first() == Some(first) && long.last() == Some(last),
-        _ => false,
-    }
-}
-
-/// Whether one value only adds words to the other, as "Red Hat, Inc." does. Those in "Ward 2" and "North East" are meant.
-fn is_longer_form(one: &[Vec<char>], other: &[Vec<char>]) -> bool {
-    let (short, long) = if one.len() <= other.len() { (one, other) } else { (other, one) };
-    let Some([added, ..]) = long.strip_prefix(short) else { return false };
-    let added: String = added.iter().collect();
-    let is_meant = added.contains(char::is_numeric) || matches!(added.as_str(), "east" | "west");
-    short.iter().flatten().count() >= MIN_LETTERS && !is_meant
-}
-
-/// Whether two words differ by one letter, by two that changed places, or by a plural's ending. Numbers differ on purpose.
-fn is_slip(one: &[char], other: &[char]) -> bool {
-    let (short, long) = if one.len() <= other.len() { (one, other) } else { (other, one) };
-    let start = short.iter().zip(long).take_while(|(one, other)| one == other).count();
-    let (rest, longer_rest) = (&short[start..], &long[start..]);
-    let end = rest.iter().rev().zip(longer_rest.iter().rev()).take_while(|(one, other)| one == other).count();
-    short.len() >= MIN_LETTERS
-        && match (&rest[..rest.len() - end], &longer_rest[..longer_rest.len() - end]) {
-            ([], [added]) => added.is_alphabetic(),
-            ([old], [new]) => old.is_alphabetic() || new.is_alphabetic(),
-            ([first, second], [third, fourth]) => first.is_alphabetic() && (first, second) == (fourth, third),
-            ([], ['e', 's' | 'n']) | (['y'], ['i', 'e', 's']) => end == 0,
-            _ => false,
-        }
 }

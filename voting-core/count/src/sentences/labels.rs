@@ -31,7 +31,7 @@ impl<'a> Context<'a> {
     }
 
     /// Whether no candidate has a value, as far as the rules still show.
-    fn has_nobody(self, label: &str, value: &str) -> bool {
+    pub(super) fn has_nobody(self, label: &str, value: &str) -> bool {
         let may_have_it = |candidate: &Labelled| candidate.get(label) == Some(value) || leaves_open(candidate, label, Some(value));
         !self.bylaws.candidates.iter().any(may_have_it)
     }
