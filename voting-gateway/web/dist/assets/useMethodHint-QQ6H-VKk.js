@@ -1,1 +1,0 @@
-import{o as e}from"./settings-B6mSP9pB.js";import{dt as t}from"./ballot-DbCVGG2c.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};
