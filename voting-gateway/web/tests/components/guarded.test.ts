@@ -99,7 +99,7 @@ it('promises no result of an election that home has lost, unless a backup has br
   };
   intercept('GET', `/guarded/${ID}`, () => Response.json(guarded));
   await visit(`/app/guarded/${ID}`);
-  await sees('There is no result, because the server of Chess Club no longer has this vote.');
+  await sees('There is no result. The server of Chess Club lost this vote, and has reported nothing new about it since.');
   expect(shownText()).not.toMatch(/will appear|publishes|when voting ends/);
   expect(all('.chip-open')).toEqual([]);
 

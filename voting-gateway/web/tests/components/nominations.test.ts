@@ -536,7 +536,7 @@ it('the checklist warns of a label that a nominee never saw', async () => {
   await visit(`/app/admin/${id}/edit?step=questions`);
   await tick('Alice Archer stands for the reserved seat (woman)');
   await toStep('Checklist');
-  await sees(/Alice Archer was not asked about the label “gender: woman”/);
+  await sees(/Alice Archer was not asked about the label “gender: woman”.* If the rules need it, it will be published/);
 });
 
 it('warns the office of a nominee outside the group that votes, and shows their groups', async () => {
