@@ -1,1 +1,0 @@
-export{default}from"./chair.en-914fb398.js"

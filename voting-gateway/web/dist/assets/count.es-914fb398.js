@@ -1,1 +1,0 @@
-export{default}from"./count.en-914fb398.js"

@@ -1,1 +1,0 @@
-export{default}from"./decisions.en-914fb398.js"

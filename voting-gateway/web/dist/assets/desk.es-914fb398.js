@@ -1,1 +1,0 @@
-export{default}from"./desk.en-914fb398.js"

@@ -1,0 +1,1 @@
+export{default}from"./erasure.en-b7cc5c47.js"

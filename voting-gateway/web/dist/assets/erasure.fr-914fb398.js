@@ -1,1 +1,0 @@
-export{default}from"./erasure.en-914fb398.js"

@@ -1,1 +1,0 @@
-export{default}from"./mail.en-914fb398.js"

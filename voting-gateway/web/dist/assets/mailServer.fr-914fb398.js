@@ -1,1 +1,0 @@
-export{default}from"./mailServer.en-914fb398.js"

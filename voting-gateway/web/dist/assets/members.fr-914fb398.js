@@ -1,1 +1,0 @@
-export{default}from"./members.en-914fb398.js"

@@ -1,1 +1,0 @@
-export{default}from"./network.en-914fb398.js"

@@ -1,1 +1,0 @@
-export{default}from"./nominations.en-914fb398.js"

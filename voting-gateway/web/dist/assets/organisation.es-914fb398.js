@@ -1,1 +1,0 @@
-export{default}from"./organisation.en-914fb398.js"

@@ -1,0 +1,1 @@
+export{default}from"./organisation.en-b7cc5c47.js"

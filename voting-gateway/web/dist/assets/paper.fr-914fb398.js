@@ -1,1 +1,0 @@
-export{default}from"./paper.en-914fb398.js"

@@ -1,1 +1,0 @@
-export{default}from"./partners.en-914fb398.js"

@@ -1,1 +1,0 @@
-export{default}from"./remedies.en-914fb398.js"

@@ -1,0 +1,1 @@
+export{default}from"./remedies.en-b7cc5c47.js"

@@ -1,1 +1,0 @@
-export{default}from"./start.en-914fb398.js"

@@ -1,1 +1,0 @@
-export{default}from"./trusteeMail.en-914fb398.js"

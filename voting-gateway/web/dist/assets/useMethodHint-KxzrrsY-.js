@@ -1,1 +1,0 @@
-import{o as e}from"./settings-Wcyj8sLL.js";import{dt as t}from"./ballot-CeCcosDf.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};

@@ -1,1 +1,0 @@
-export{default}from"./webhooks.en-914fb398.js"
