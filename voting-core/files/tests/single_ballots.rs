@@ -567,9 +567,26 @@ fn user_names_are_the_candidates_unless_another_column_has_votes() {
         "User Name,Vote|Kim,Ada|Max,Bob|Kim,Ada",
         "User Name,Weight,Vote|Kim,5,Ada|Max,3,Bob|Kim,5,Ada",
         "User Name,First choice,Second choice|Kim,Ada,Bob|Max,Bob,Ada|Kim,Ada,Bob",
+        "User Name,Ada,Bob,Total|Kim,x,,1|Max,,x,1|Kim,x,,1",
     ] {
         assert_has(&plain("", polled).unwrap().1, "Kim appears more than once");
     }
+}
+
+#[test]
+fn the_users_of_a_poll_are_not_counted_in_place_of_its_answers() {
+    for question in ["Which date suits you?", "Preferred date", "Language"] {
+        let text = format!("#,User Name,User Email,{question}|1,Kim,k@example.org,Monday|2,Max,m@example.org,Tuesday");
+        assert_has(&plain("", &text).unwrap_err(), "no column contains recognisable votes");
+    }
+}
+
+#[test]
+fn user_names_beside_totals_are_read_like_any_other_names() {
+    let liked = |names: &str| outcome(counter(""), &format!("{names},Likes|ada,5|bob,3"), &weighed_by("Likes")).unwrap().0;
+    assert_eq!(liked("User Name"), liked("Candidate"));
+    let notes = plain("", "User Name,Party,Votes|ada,Red,5|bob,Blue,4|cyd,Blue,3").unwrap().1;
+    assert_has(&notes, "if `User Name` has the candidates");
 }
 
 #[test]

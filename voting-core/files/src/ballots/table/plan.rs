@@ -200,6 +200,7 @@ pub(super) fn plan(rows: &[Row], options: &ReadOptions, meanings: &Meanings) -> 
     if let Some(kind) = named_weight.and_then(|column| table.kinds.get_mut(column)) {
         *kind = Heading::Weight;
     }
+    table.reconsider_user_names();
     table.check_one_row_of_headings()?;
     let found = table.layout().and_then(|layout| Ok((table.checked_weight(&layout)?, layout)));
     // With candidates from the user or from a grid, a count without ballots is possible.

@@ -4,6 +4,7 @@
 //! several questions, of which the user must choose one.
 
 use super::super::super::answers::{Side, are_opposites, side};
+use super::super::people::names_a_list;
 use super::super::totals::names_votes;
 use super::super::vocabulary::{Heading, folded, in_brackets, names_a_weight};
 use super::{Layout, Row, Table};
@@ -40,28 +41,30 @@ impl Table<'_> {
                 *kind = Heading::Other;
             }
         }
-        if let Some(users) = self.head.names.iter().position(|name| folded(name) == "user name")
-            && self.has_choices_beside(users)
-        {
+    }
+
+    /// Takes a column of user names for the voters, if another column may say whom they chose. If none does, they are the candidates.
+    pub(super) fn reconsider_user_names(&mut self) {
+        let Some(users) = self.columns_of(&Heading::Other).find(|column| folded(self.name(*column)) == "user name") else { return };
+        let has_totals = self.head.names.iter().any(|name| names_votes(name) && !names_a_weight(name));
+        if (0..self.kinds.len()).any(|column| column != users && self.may_have_choices(column, has_totals)) {
             self.kinds[users] = Heading::Voter;
         }
     }
 
-    /// Whether another column says whom the votes are for. If none does, the users in this one are the candidates.
-    fn has_choices_beside(&self, users: usize) -> bool {
-        let has_totals = self.head.names.iter().any(|name| names_votes(name) && !names_a_weight(name));
-        for (column, kind) in self.kinds.iter().enumerate() {
-            let has_choices = match kind {
-                Heading::Rank { .. } | Heading::CandidateOfLine => true,
-                // Beside totals, it may describe the candidates.
-                Heading::Other | Heading::BareNumber(_) => !has_totals || is_question(self.name(column)),
-                _ => false,
-            };
-            if has_choices && column != users {
-                return true;
-            }
+    /// Beside totals, a list or an unknown column describes the candidates, unless it has a question or ticks.
+    fn may_have_choices(&self, column: usize, has_totals: bool) -> bool {
+        let name = self.name(column);
+        let stats = self.stats(column);
+        let has_ticks = stats.numbers > stats.digits + stats.ayes;
+        match self.kinds[column] {
+            Heading::Rank { .. } => true,
+            Heading::CandidateOfLine => !(has_totals && names_a_list(name)),
+            Heading::Other | Heading::BareNumber(_) => !has_totals || is_question(name) || has_ticks,
+            // `Preferred date` may well be the question.
+            Heading::Metadata | Heading::MaybeMetadata => is_question(name) || (!has_totals && stats.has_texts()),
+            _ => false,
         }
-        false
     }
 
     /// Refuses a first row that names no voter, unlike all others, and continues the headings. It would be an extra ballot.
