@@ -441,7 +441,11 @@ fn offices_in_brackets_and_other_spellings_get_a_note() {
     {
         assert_has(&ballots(garbled), "looks garbled");
     }
-    for name in ["Acme™Pro", "H²O Club", "JOÃO", "Åsa Älv", "Who?"] {
+    for garbled in ["ErdoÄŸan", "Åžahin", "Å\u{a0}koda", "O‚ÄôNeil", "PetroviÄ‡", "Petroviƒá", "Ð˜Ð²Ð°Ð½"] {
+        assert_has(&ballots(garbled), "looks garbled");
+    }
+    assert_has(&plain("", "Voter,Vote|1,Ada|2,José|3,Jos?").unwrap().1, "are counted as different candidates");
+    for name in ["Per Å Nilsson", "MUÑOZ", "Acme™Pro", "H²O Club", "JOÃO", "Åsa Älv", "Who?"] {
         assert!(!ballots(name).contains("garbled"), "{name}");
     }
 }
@@ -568,8 +572,21 @@ fn user_names_are_the_candidates_unless_another_column_has_votes() {
         "User Name,Weight,Vote|Kim,5,Ada|Max,3,Bob|Kim,5,Ada",
         "User Name,First choice,Second choice|Kim,Ada,Bob|Max,Bob,Ada|Kim,Ada,Bob",
         "User Name,Ada,Bob,Total|Kim,x,,1|Max,,x,1|Kim,x,,1",
+        "User Name,Ada,Bob,Votes|Kim,x,,2|Max,,x,3|Kim,x,,2",
     ] {
         assert_has(&plain("", polled).unwrap().1, "Kim appears more than once");
+    }
+    let scored = plain("method = 'score'", "User Name,Ada,Bob,Total|Kim,5,1,6|Max,0,5,5|Kim,5,1,6");
+    assert_has(&scored.unwrap().1, "Kim appears more than once");
+}
+
+#[test]
+fn points_beside_a_column_of_names_are_not_passed_over() {
+    for headings in ["Candidate,Points", "User Name,Points", "User Name,Score"] {
+        let text = format!("{headings}|ada,5|bob,9|cyd,2");
+        assert_has(&plain("", &text).unwrap_err(), "could have the votes for each name");
+        let named = outcome(counter(""), &text, &weighed_by("2")).unwrap().0;
+        assert_eq!(named, plain("", "Candidate,Votes|ada,5|bob,9|cyd,2").unwrap().0);
     }
 }
 

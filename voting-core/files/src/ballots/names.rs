@@ -223,6 +223,7 @@ impl Names {
                     && also.is_none()
                     && (is_respelt
                         || differ_by_remark(one, other)
+                        || differ_by_lost_letters(one, other)
                         || (self.are_from_voters && (extends(one, other) || extends(other, one))))
                     && let Some(one) = display_names.get(usize::from(*first))
                     && let Some(other) = display_names.get(usize::from(*second))
@@ -269,6 +270,14 @@ fn without_markup(key: &str) -> String {
 fn without_accents(key: &str) -> String {
     let bare: String = key.nfd().filter(|letter| !is_combining_mark(*letter)).collect();
     bare.replace("ae", "a").replace("oe", "o").replace("ue", "u").replace('ß', "ss")
+}
+
+/// Whether one key has question marks where the other has letters that some encodings lack: `jos?` and `josé`.
+fn differ_by_lost_letters(one: &str, other: &str) -> bool {
+    let is_lost = |mark: char, letter: char| mark == '?' && !letter.is_ascii();
+    one != other
+        && one.chars().count() == other.chars().count()
+        && one.chars().zip(other.chars()).all(|(a, b)| a == b || is_lost(a, b) || is_lost(b, a))
 }
 
 /// Whether a key has words before or after another: `bob moor` and `moor`.

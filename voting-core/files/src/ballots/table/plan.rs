@@ -25,6 +25,8 @@ use crate::blt::clip;
 const MAX_COLUMNS: usize = 16 * MAX_OPTIONS;
 /// The highest number that may stand for an answer, as 3 does for an abstention.
 const MAX_CODE: u64 = 3;
+/// The folded heading of either the voters or the candidates.
+const USER_NAME: &str = "user name";
 /// Words for a voter, in headings such as `Judge 1`.
 const JUDGES: [&str; 7] = ["judge", "juror", "jury", "juré", "juez", "reviewer", "voter"];
 /// Headings above what such voters judge.
@@ -217,7 +219,8 @@ pub(super) fn plan(rows: &[Row], options: &ReadOptions, meanings: &Meanings) -> 
     // Beside a single ballot, a name is the voter's.
     let is_name =
         |column: usize| weight.is_none() && matches!(folded(table.name(column)).as_str(), "name" | "full name" | "your name");
-    let is_voter = |column: usize| table.kinds[column] == Heading::Voter || is_name(column);
+    let is_user = |column: usize| folded(table.name(column)) == USER_NAME;
+    let is_voter = |column: usize| table.kinds[column] == Heading::Voter || is_name(column) || is_user(column);
     let voters = (0..table.kinds.len()).filter(|column| is_voter(*column) && !used(*column)).collect();
     let votes = table.votes_of_totals(&layout)?.filter(|votes| weight == Some(votes.total));
     let seats = match &layout {

@@ -7,7 +7,7 @@ use super::super::super::answers::{Side, are_opposites, side};
 use super::super::people::names_a_list;
 use super::super::totals::names_votes;
 use super::super::vocabulary::{Heading, folded, in_brackets, names_a_weight};
-use super::{Layout, Row, Table};
+use super::{Layout, Row, Table, USER_NAME};
 use crate::ballots::words::non_vote;
 use crate::ballots::{Advice, ReadError, Reason, Setting, listed};
 use crate::blt::clip;
@@ -45,7 +45,7 @@ impl Table<'_> {
 
     /// Takes a column of user names for the voters, if another column may say whom they chose. If none does, they are the candidates.
     pub(super) fn reconsider_user_names(&mut self) {
-        let Some(users) = self.columns_of(&Heading::Other).find(|column| folded(self.name(*column)) == "user name") else { return };
+        let Some(users) = self.columns_of(&Heading::Other).find(|column| folded(self.name(*column)) == USER_NAME) else { return };
         let has_totals = self.head.names.iter().any(|name| names_votes(name) && !names_a_weight(name));
         if (0..self.kinds.len()).any(|column| column != users && self.may_have_choices(column, has_totals)) {
             self.kinds[users] = Heading::Voter;

@@ -48,6 +48,11 @@ impl Table<'_> {
             let what = format!("the votes are weighted, but it is not clear which column has the weights: {}", self.named(&unread));
             return Err(ReadError::ambiguous(Setting::WeightColumn, what, Advice::NameWeightColumn));
         }
+        if layout.only_column().is_some()
+            && let Some(column) = unread.iter().find(|column| self.kinds[**column] == Heading::ScoreOfLine)
+        {
+            doubt = Some((*column, "could have the votes for each name, but would not be read"));
+        }
         if let Some(column) = unread.iter().find(|column| self.has_shares(**column)) {
             doubt = Some((*column, "looks like the voters' weights, but would not be read"));
         }
