@@ -1215,6 +1215,23 @@ async fn a_vacancy_says_whose_label_it_does_not_know() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_limit_that_is_added_to_a_vacancy_gets_a_warning_about_the_sitting_members() {
+    let synod = Synod::start().await;
+    let (_, draft) = limited_board_without_ada(&synod).await;
+    let mut contest = standing_for(&draft, "Eve", "Echo");
+    with_question(&synod, &draft, contest.clone()).await;
+    let differences = get(&synod, &path_of(&draft)).await["differences"].to_string();
+    assert!(!differences.contains("was added"), "{differences}");
+
+    contest["rules"]["limits"].as_array_mut().unwrap().push(json!({"label": "region", "value": "North", "at_most": 1}));
+    contest["rules"]["candidates"][0]["region"] = json!("North");
+    with_question(&synod, &draft, contest).await;
+    let differences = get(&synod, &path_of(&draft)).await["differences"].to_string();
+    assert!(differences.contains("A limit on “region” was added") && !differences.contains("“employer”"), "{differences}");
+    synod.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_vacancy_does_not_take_an_omitted_value_for_a_known_one() {
     let synod = Synod::start().await;
     let (path, first) = limited_board_without_ada(&synod).await;

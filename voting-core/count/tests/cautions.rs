@@ -44,6 +44,17 @@ fn a_garbled_value_looks_like_the_right_one() {
 }
 
 #[test]
+fn a_maximum_beside_a_reserved_seat_names_those_without_the_label() {
+    let mut rules = limited(json!({"label": "firm", "value": "Acme", "at_most": 1}), &["Acme", "Bolt", "Acme"]);
+    assert!(rules.cautions(&board()).is_empty());
+    rules.limits.push(serde_json::from_value(json!({"label": "firm", "value": "Bolt", "at_least": 1})).unwrap());
+    assert_eq!(
+        english(&rules.cautions(&board())),
+        ["No limit on “firm” applies to anyone without that label. It is missing for Dee."]
+    );
+}
+
+#[test]
 fn an_omitted_value_is_not_read_back() {
     let limit = json!({"label": "firm", "value": "Acme", "at_most": 1, "held": {"Bolt": 1}});
     let rules = limited(limit.clone(), &["Acme", "≠ acme", "≠ acme", "≠ acme"]);

@@ -131,6 +131,7 @@ result-change-sitting-unknown = Für { $name } kennt der Server die Angabe „{ 
 result-change-seat-names-unknown = Der Server kann nicht erkennen, welche der benannten Sitze frei sind; der Entwurf benennt daher keinen. Tragen Sie die Namen in den Regeln nach.
 result-change-from-first-election = Die Regeln stammen aus der ersten Wahl für dieses Amt. Regeln, die Sie für eine Nachwahl geändert haben, werden nicht übernommen.
 result-change-restored = Der Server wurde aus einer Sicherung wiederhergestellt, nachdem die frühere Wahl angekündigt worden war. Falls dieser Wahlgang schon vor der Wiederherstellung stattgefunden hat, kennt der Server ihn nicht mehr, sein Ergebnis kann aber weiterhin gelten. Klären Sie das, bevor Sie ihn wiederholen.
+result-change-added-limit = Eine Grenze für „{ $label }“ kam erst nach der früheren Wahl hinzu; der Server hat die Amtierenden dabei nicht mitgezählt. Prüfen Sie, ob deren Sitze unter „held“ stehen.
 result-change-by-election = Dies ist eine Nachwahl. Wer in diesem Amt noch einen Sitz hat, darf nicht kandidieren. Der Server prüft das nicht; prüfen Sie die Kandidaturen selbst.
 result-change-other-offices = Wer ein anderes Amt hat, wird nicht automatisch ausgeschlossen. Prüfen Sie das, bevor Sie eine Kandidatur zulassen.
 result-change-outside-meeting = Diese Wahl findet außerhalb der Versammlung statt. Deren Quorum und Vollmachten gelten daher nicht.

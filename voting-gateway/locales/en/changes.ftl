@@ -143,6 +143,7 @@ result-change-sitting-unknown = The server does not know “{ $label }” for { 
 result-change-seat-names-unknown = The server cannot tell which of the named seats are open, so the draft names none. Add the right names in the rules.
 result-change-from-first-election = The rules come from this post’s first election. Rules that you changed for a later one are not carried over.
 result-change-restored = The server has been restored from a backup since the earlier election was announced. If this round was already held before the restore, the server has lost it, but its result may still stand. Check that before you hold it again.
+result-change-added-limit = A limit on “{ $label }” was added after the earlier vote, so the server has not counted the sitting members towards it. Check that the limit lists their seats under “held”.
 result-change-by-election = This election fills a vacancy. Nobody who still holds a seat in this post may stand. The server does not check this, so check the candidates yourself.
 result-change-other-offices = Those who hold another office are not left out automatically. Check this before you admit a candidate.
 result-change-outside-meeting = This election takes place outside the meeting, so the meeting’s quorum and proxies do not apply.

@@ -131,6 +131,7 @@ result-change-sitting-unknown = El servidor desconoce el dato «{ $label }» de 
 result-change-seat-names-unknown = El servidor no puede saber qué puestos con nombre están libres, por lo que el borrador no nombra ninguno. Añada los nombres en las reglas.
 result-change-from-first-election = Las reglas proceden de la primera elección para este cargo. No se conservan las reglas que cambió para una elección posterior.
 result-change-restored = El servidor se restauró desde una copia de seguridad después de anunciarse la elección anterior. Si esta votación ya se celebró antes de la restauración, el servidor la ha perdido, pero su resultado puede seguir siendo válido. Compruébelo antes de repetirla.
+result-change-added-limit = Se añadió un límite para «{ $label }» después de la votación anterior, así que el servidor no ha contado en él a quienes ya ocupan un puesto. Compruebe que sus puestos figuran en «held».
 result-change-by-election = Esta elección cubre una vacante. Quien aún ocupa un puesto en este cargo no puede presentarse. El servidor no lo comprueba: revise las candidaturas.
 result-change-other-offices = Quienes ocupan otro cargo no quedan excluidos automáticamente. Compruébelo antes de admitir una candidatura.
 result-change-outside-meeting = Esta elección se celebra fuera de la asamblea, por lo que no se aplican su cuórum ni sus delegaciones de voto.

@@ -131,6 +131,7 @@ result-change-sitting-unknown = Le serveur ignore la mention « { $label } » 
 result-change-seat-names-unknown = Le serveur ne peut pas savoir quels sièges nommés sont libres : le brouillon n’en nomme donc aucun. Ajoutez les noms dans les règles.
 result-change-from-first-election = Les règles sont celles de la première élection à cette fonction. Les règles modifiées pour une élection partielle ne sont pas reprises.
 result-change-restored = Le serveur a été restauré à partir d’une sauvegarde depuis l’annonce de l’élection précédente. Si ce scrutin a déjà eu lieu avant la restauration, le serveur l’a perdu, mais son résultat peut rester valable. Vérifiez-le avant de le refaire.
+result-change-added-limit = Une limite pour « { $label } » a été ajoutée après le vote précédent, et le serveur n’y a pas compté les personnes en fonction. Vérifiez que leurs sièges figurent dans « held ».
 result-change-by-election = Cette élection pourvoit un siège vacant. Une personne qui occupe encore un siège dans cette fonction ne peut pas se présenter. Le serveur ne le vérifie pas. Contrôlez vous-même les candidatures.
 result-change-other-offices = Les personnes qui occupent une autre fonction ne sont pas écartées automatiquement. Vérifiez-le avant d’admettre une candidature.
 result-change-outside-meeting = Cette élection a lieu hors de l’assemblée : son quorum et ses procurations ne s’appliquent pas.

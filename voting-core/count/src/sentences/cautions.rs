@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 use super::phrases::{Context, grouped, some_of, tag};
 use super::spelling::Spelling;
 use super::{Argument, Sentence};
-use crate::bylaws::{Base, Condition, IfExhausted, Measure, TieStep};
+use crate::bylaws::{Base, Condition, IfExhausted, Limit, Measure, TieStep};
 use crate::question::{Meaning, meaning};
 use crate::{Comparison, CountMethodId, MajorityBase, Role};
 
@@ -58,11 +58,16 @@ impl Context<'_> {
         cautions
     }
 
-    /// A limit for each value passes over those who have none, and takes "none" for one more value.
+    /// A limit for each value passes over those who have none, and takes "none" for one more value. So does a maximum for one value,
+    /// which is doubtful beside a seat for another: while that seat was the only rule, the other values were not saved.
     fn gaps_in_limit_labels(self) -> Vec<Sentence> {
         let mut cautions = Vec::new();
-        let for_each_value = self.bylaws.limits.iter().filter(|limit| limit.value.is_none());
-        for (label, _) in grouped(for_each_value.map(|limit| (limit.label.as_str(), limit))) {
+        let limits = &self.bylaws.limits;
+        let is_beside_a_seat = |limit: &Limit| {
+            limits.iter().any(|other| other.reserves_seats() && other.label == limit.label && other.value != limit.value)
+        };
+        let doubtful = limits.iter().filter(|limit| limit.value.is_none() || (limit.at_most.is_some() && is_beside_a_seat(limit)));
+        for (label, _) in grouped(doubtful.map(|limit| (limit.label.as_str(), limit))) {
             let values = self.values(label);
             let without = self.without(label);
             if !without.is_empty() && !values.is_empty() {

@@ -1,13 +1,18 @@
 //! Tells the organiser of a replacement, a run-off or a by-election how its draft differs from the earlier election, as both stand now.
 //! Any draft is also warned of a quorum that would not count as it was set.
 
+use std::collections::BTreeSet;
+
 use voting_api::VoteDifference;
+use voting_core::count::bylaws::Limit;
 use voting_core::election::Phase;
 use voting_core::state::ElectionState;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_ledger::ledger::visibility::is_listed;
 
-use super::derive::{Differences, difference, gone_from_lists, in_every_language, listed, number_of, quorums_of_heads, standing};
+use super::derive::{
+    CalledPost, Differences, difference, gone_from_lists, in_every_language, listed, number_of, quorums_of_heads, standing,
+};
 use super::service::Elections;
 
 /// The largest roll whose groups are compared. That reads all of it, each time that the draft is shown.
@@ -20,8 +25,35 @@ impl Elections {
             return Vec::new();
         }
         let mut sentences = self.compared_with_earlier(draft, may_see_roll).await;
+        match self.added_limits(draft).await {
+            Ok(more) => sentences.extend(more),
+            Err(problem) => sentences.push(not_compared(&problem)),
+        }
         sentences.extend(quorums_of_heads(&draft.charter()));
         sentences
+    }
+
+    /// Names the limits that a run-off or a by-election did not inherit. Nothing has counted the sitting members towards those.
+    async fn added_limits(&self, draft: &ElectionState) -> Result<Vec<VoteDifference>, Problem> {
+        let own = &draft.terms().bylaws(0).limits;
+        if own.is_empty() {
+            return Ok(Vec::new());
+        }
+        let inherited = if let Some((first, post)) = self.run_offs().post_filled_by(draft) {
+            let posts = CalledPost::all_in(&first, &self.history(&first).await?);
+            posts.get(usize::from(post)).map(CalledPost::seat_limits).unwrap_or_default().to_vec()
+        } else if let Some((earlier, contest)) = self.run_offs().earlier_round(draft) {
+            earlier.terms().bylaws(usize::from(contest)).limits.clone()
+        } else {
+            return Ok(Vec::new());
+        };
+        let mut labels = BTreeSet::new();
+        for limit in own {
+            if !inherited.iter().any(|earlier| follows_from(limit, earlier)) {
+                labels.insert(limit.label.as_str());
+            }
+        }
+        Ok(labels.into_iter().map(|label| difference("result-change-added-limit", &[("label", label)])).collect())
     }
 
     async fn compared_with_earlier(&self, draft: &ElectionState, may_see_roll: bool) -> Vec<VoteDifference> {
@@ -134,6 +166,12 @@ impl Elections {
     }
 }
 
+/// Whether a later round gets such a limit from an earlier one. A limit for each value can leave both kinds behind.
+fn follows_from(limit: &Limit, earlier: &Limit) -> bool {
+    let has_same_kind = (limit.at_least == 0 || earlier.at_least > 0) && (limit.at_most.is_none() || earlier.at_most.is_some());
+    limit.label == earlier.label && (earlier.value.is_none() || (earlier.value == limit.value && has_same_kind))
+}
+
 fn not_compared(problem: &Problem) -> VoteDifference {
     difference("result-change-not-compared", &[("reason", problem.detail())])
 }
@@ -149,4 +187,18 @@ fn about_voters(id: &str, voters: &[String], group: &str, may_see_roll: bool) ->
         };
         language.say(id, &[("names", &names), ("group", group), ("number", number)])
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_limit_for_another_value_or_of_another_kind_is_not_inherited() {
+        let acme = Limit::at_most("employer", 1).only_for("Acme");
+        assert!(follows_from(&acme, &acme) && follows_from(&acme, &Limit::at_most("employer", 1)));
+        assert!(!follows_from(&Limit::at_most("employer", 1).only_for("Globex"), &acme));
+        assert!(!follows_from(&Limit::at_most("employer", 1), &acme));
+        assert!(!follows_from(&Limit::at_least("employer", 1).only_for("Acme"), &acme));
+    }
 }

@@ -73,6 +73,10 @@ impl CalledPost {
         &self.sheet.contest
     }
 
+    pub(crate) fn seat_limits(&self) -> &[Limit] {
+        &self.sheet.bylaws.limits
+    }
+
     /// Whether its seats go to lists. The next person on the list then fills a vacancy.
     pub(crate) const fn is_for_lists(&self) -> bool {
         self.sheet.bylaws.apportions(&self.sheet.contest)
