@@ -142,18 +142,15 @@ pub fn is_same_name(one: &str, other: &str) -> bool {
 #[must_use]
 pub fn is_garbled(name: &str) -> bool {
     let is_symbol = |c: char| matches!(c, '?' | '¡'..='±' | '³' | 'µ' | '¶' | '¸' | '¹' | '¼'..='¿' | '‰' | '„' | '√');
-    // What Windows shows for any but the first byte of a letter.
-    let is_later_byte = |c: char| matches!(c, '\u{80}'..='¿') || "€‚ƒ„…†‡ˆ‰Š‹ŒŽ‘’“”•–—˜™š›œžŸ".contains(c);
-    // The second byte of `Š` shows as a no-break space, which tidying turns into a plain one.
-    if name.split("Å ").skip(1).any(|rest| rest.starts_with(char::is_lowercase)) {
-        return true;
-    }
+    // What Windows shows for any but the first byte of a letter. Closing quotation marks follow real words too.
+    let is_later_byte = |c: char| matches!(c, '\u{80}'..='¿') || "€‚ƒ„…†‡ˆ‰Š‹ŒŽ‘“•–—˜™š›œžŸ".contains(c);
     let padded: Vec<char> = [' '].into_iter().chain(name.chars()).chain([' ']).collect();
     for window in padded.windows(3) {
         let &[before, c, after] = window else { continue };
         // UTF-8 has several bytes for a letter, and Windows or an old Mac shows each of them.
         let is_split = match c {
-            'Ã' | '√' | 'ƒ' | '≈' => !after.is_ascii(),
+            'Ã' | '√' | 'ƒ' => !after.is_ascii(),
+            '≈' => !after.is_ascii() && (after.is_alphabetic() || matches!(after, '†' | '°')),
             'Ä' | 'Å' | 'Ð' | 'Ñ' => is_later_byte(after),
             'â' => after == '€',
             '‚' => after == 'Ä' && before.is_alphabetic(),

@@ -41,6 +41,8 @@ fn a_garbled_value_looks_like_the_right_one() {
     let rules = limited(json!({"label": "firm", "at_most": 1}), &["Müller AG", "MÃ¼ller AG", "Miller SA", "Zed"]);
     let cautions = english(&rules.cautions(&board()));
     assert!(cautions.len() == 1 && cautions[0].contains("MÃ¼ller AG"), "{cautions:?}");
+    let rules = limited(json!({"label": "firm", "at_most": 1}), &["Škoda", "Å koda", "Miller SA", "Zed"]);
+    assert_eq!(rules.cautions(&board()).len(), 1);
 }
 
 #[test]

@@ -441,11 +441,14 @@ fn offices_in_brackets_and_other_spellings_get_a_note() {
     {
         assert_has(&ballots(garbled), "looks garbled");
     }
-    for garbled in ["ErdoÄŸan", "Åžahin", "Å\u{a0}koda", "O‚ÄôNeil", "PetroviÄ‡", "Petroviƒá", "Ð˜Ð²Ð°Ð½"] {
+    for garbled in ["ErdoÄŸan", "Åžahin", "≈†koda", "O‚ÄôNeil", "PetroviÄ‡", "Petroviƒá", "Ð˜Ð²Ð°Ð½"] {
         assert_has(&ballots(garbled), "looks garbled");
     }
-    assert_has(&plain("", "Voter,Vote|1,Ada|2,José|3,Jos?").unwrap().1, "are counted as different candidates");
-    for name in ["Per Å Nilsson", "MUÑOZ", "Acme™Pro", "H²O Club", "JOÃO", "Åsa Älv", "Who?"] {
+    for text in ["Voter,Vote|1,Ada|2,José|3,Jos?", "Voter,Vote|1,Ada|2,Škoda|3,Å\u{a0}koda"] {
+        assert_has(&plain("", text).unwrap().1, "are counted as different candidates");
+    }
+    for name in ["Å bygge ny hall", "Roof (≈€5000)", "“KYLLÄ”", "MUÑOZ", "Acme™Pro", "H²O Club", "JOÃO", "Åsa Älv", "Who?"]
+    {
         assert!(!ballots(name).contains("garbled"), "{name}");
     }
 }
@@ -588,6 +591,9 @@ fn points_beside_a_column_of_names_are_not_passed_over() {
         let named = outcome(counter(""), &text, &weighed_by("2")).unwrap().0;
         assert_eq!(named, plain("", "Candidate,Votes|ada,5|bob,9|cyd,2").unwrap().0);
     }
+    assert_eq!(plain("", "Voter,Vote,Score|1,Ada,0|2,Bob,0|3,Ada,0").unwrap().0, "Ada");
+    let teams = outcome(counter(""), "User Name,Team,Points|ada,Red,9|bob,Blue,6|cyd,Blue,5", &weighed_by("Points"));
+    assert_has(&teams.unwrap_err(), "contain names");
 }
 
 #[test]

@@ -26,7 +26,8 @@ pub(super) struct Spelling {
 impl Spelling {
     pub(super) fn of(value: &str) -> Self {
         let ascii = value.chars().filter(char::is_ascii_alphanumeric).map(|c| c.to_ascii_lowercase()).collect();
-        Self { words: words(value), is_garbled: is_garbled(value), ascii }
+        // A garbled `Š` looks like the Norwegian word once its no-break space is tidied.
+        Self { words: words(value), is_garbled: is_garbled(value) || value.contains("Å "), ascii }
     }
 
     pub(super) fn is_like(&self, other: &Self) -> bool {

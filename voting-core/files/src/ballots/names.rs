@@ -272,12 +272,14 @@ fn without_accents(key: &str) -> String {
     bare.replace("ae", "a").replace("oe", "o").replace("ue", "u").replace('ß', "ss")
 }
 
-/// Whether one key has question marks where the other has letters that some encodings lack: `jos?` and `josé`.
+/// Whether one key has lost letters of the other to a wrong encoding: `jos?` for `josé`, or `å koda` for `škoda`.
 fn differ_by_lost_letters(one: &str, other: &str) -> bool {
-    let is_lost = |mark: char, letter: char| mark == '?' && !letter.is_ascii();
-    one != other
-        && one.chars().count() == other.chars().count()
-        && one.chars().zip(other.chars()).all(|(a, b)| a == b || is_lost(a, b) || is_lost(b, a))
+    let has_lost = |garbled: &str, whole: &str| {
+        let marked = garbled.replace("å ", "?");
+        marked.chars().count() == whole.chars().count()
+            && marked.chars().zip(whole.chars()).all(|(mark, letter)| mark == letter || (mark == '?' && !letter.is_ascii()))
+    };
+    one != other && (has_lost(one, other) || has_lost(other, one))
 }
 
 /// Whether a key has words before or after another: `bob moor` and `moor`.

@@ -35,18 +35,22 @@ impl Elections {
 
     /// Names the limits that a run-off or a by-election did not inherit. Nothing has counted the sitting members towards those.
     async fn added_limits(&self, draft: &ElectionState) -> Result<Vec<VoteDifference>, Problem> {
-        let own = &draft.terms().bylaws(0).limits;
+        let mut own: Vec<&Limit> = draft.terms().bylaws(0).limits.iter().collect();
         if own.is_empty() {
             return Ok(Vec::new());
         }
-        let inherited = if let Some((first, post)) = self.run_offs().post_filled_by(draft) {
+        let mut inherited = Vec::new();
+        if let Some((first, number)) = self.run_offs().post_filled_by(draft) {
             let posts = CalledPost::all_in(&first, &self.history(&first).await?);
-            posts.get(usize::from(post)).map(CalledPost::seat_limits).unwrap_or_default().to_vec()
+            let Some(post) = posts.get(usize::from(number)) else { return Ok(Vec::new()) };
+            inherited.extend_from_slice(post.seat_limits());
+            // Nobody can exceed a maximum of all the post's seats.
+            own.retain(|limit| limit.at_least > 0 || limit.at_most < Some(post.contest().seats));
         } else if let Some((earlier, contest)) = self.run_offs().earlier_round(draft) {
-            earlier.terms().bylaws(usize::from(contest)).limits.clone()
+            inherited.extend_from_slice(&earlier.terms().bylaws(usize::from(contest)).limits);
         } else {
             return Ok(Vec::new());
-        };
+        }
         let mut labels = BTreeSet::new();
         for limit in own {
             if !inherited.iter().any(|earlier| follows_from(limit, earlier)) {
@@ -166,10 +170,12 @@ impl Elections {
     }
 }
 
-/// Whether a later round gets such a limit from an earlier one. A limit for each value can leave both kinds behind.
+/// Whether a later round gets such a limit from an earlier one. A minimum for each value becomes one for each that lacks seats.
 fn follows_from(limit: &Limit, earlier: &Limit) -> bool {
-    let has_same_kind = (limit.at_least == 0 || earlier.at_least > 0) && (limit.at_most.is_none() || earlier.at_most.is_some());
-    limit.label == earlier.label && (earlier.value.is_none() || (earlier.value == limit.value && has_same_kind))
+    let is_for_same_value = earlier.value == limit.value;
+    let has_minimum = earlier.at_least > 0 && (is_for_same_value || earlier.value.is_none());
+    let has_maximum = earlier.at_most.is_some() && is_for_same_value;
+    limit.label == earlier.label && (limit.at_least == 0 || has_minimum) && (limit.at_most.is_none() || has_maximum)
 }
 
 fn not_compared(problem: &Problem) -> VoteDifference {
@@ -196,7 +202,9 @@ mod tests {
     #[test]
     fn a_limit_for_another_value_or_of_another_kind_is_not_inherited() {
         let acme = Limit::at_most("employer", 1).only_for("Acme");
-        assert!(follows_from(&acme, &acme) && follows_from(&acme, &Limit::at_most("employer", 1)));
+        assert!(follows_from(&acme, &acme));
+        assert!(follows_from(&Limit::at_least("employer", 1).only_for("Acme"), &Limit::at_least("employer", 1)));
+        assert!(!follows_from(&acme, &Limit::at_most("employer", 2)));
         assert!(!follows_from(&Limit::at_most("employer", 1).only_for("Globex"), &acme));
         assert!(!follows_from(&Limit::at_most("employer", 1), &acme));
         assert!(!follows_from(&Limit::at_least("employer", 1).only_for("Acme"), &acme));

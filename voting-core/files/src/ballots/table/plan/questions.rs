@@ -46,7 +46,8 @@ impl Table<'_> {
     /// Takes a column of user names for the voters, if another column may say whom they chose. If none does, they are the candidates.
     pub(super) fn reconsider_user_names(&mut self) {
         let Some(users) = self.columns_of(&Heading::Other).find(|column| folded(self.name(*column)) == USER_NAME) else { return };
-        let has_totals = self.head.names.iter().any(|name| names_votes(name) && !names_a_weight(name));
+        let mut columns = self.kinds.iter().zip(&self.head.names);
+        let has_totals = columns.any(|(kind, name)| (*kind == Heading::Weight || names_votes(name)) && !names_a_weight(name));
         if (0..self.kinds.len()).any(|column| column != users && self.may_have_choices(column, has_totals)) {
             self.kinds[users] = Heading::Voter;
         }

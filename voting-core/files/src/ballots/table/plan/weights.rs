@@ -49,7 +49,7 @@ impl Table<'_> {
             return Err(ReadError::ambiguous(Setting::WeightColumn, what, Advice::NameWeightColumn));
         }
         if layout.only_column().is_some()
-            && let Some(column) = unread.iter().find(|column| self.kinds[**column] == Heading::ScoreOfLine)
+            && let Some(column) = unread.iter().find(|column| self.kinds[**column] == Heading::ScoreOfLine && self.varies(**column))
         {
             doubt = Some((*column, "could have the votes for each name, but would not be read"));
         }
@@ -114,7 +114,12 @@ impl Table<'_> {
         let unit = first.find(['%', '/']).map(|at| &first[at..]);
         let has_unit = unit.is_some_and(|unit| self.filled(column).all(|cell| cell.ends_with(unit)));
         let is_named = heading.split(' ').any(ends_like_a_share) || self.name(column).contains('%');
-        (is_named || (has_unit && self.kinds[column] != Heading::Metadata)) && self.filled(column).any(|cell| cell != first)
+        (is_named || (has_unit && self.kinds[column] != Heading::Metadata)) && self.varies(column)
+    }
+
+    fn varies(&self, column: usize) -> bool {
+        let first = self.filled(column).next();
+        self.filled(column).any(|cell| Some(cell) != first)
     }
 
     /// Whether the heading allows it, and no number repeats although a choice does. Totals would have one row for that choice.
