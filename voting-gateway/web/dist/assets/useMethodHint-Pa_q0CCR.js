@@ -1,1 +1,0 @@
-import{o as e}from"./settings-22kMwAZG.js";import{dt as t}from"./ballot-Cdolqpnd.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};
