@@ -1225,9 +1225,15 @@ async fn a_limit_that_is_added_to_a_vacancy_gets_a_warning_about_the_sitting_mem
 
     contest["rules"]["limits"].as_array_mut().unwrap().push(json!({"label": "region", "value": "North", "at_most": 1}));
     contest["rules"]["candidates"][0]["region"] = json!("North");
-    with_question(&synod, &draft, contest).await;
+    with_question(&synod, &draft, contest.clone()).await;
     let differences = get(&synod, &path_of(&draft)).await["differences"].to_string();
     assert!(differences.contains("A limit on “region” was added") && !differences.contains("“employer”"), "{differences}");
+
+    let added = contest["rules"]["limits"].as_array_mut().unwrap().last_mut().unwrap();
+    *added = json!({"label": "region", "value": "North", "at_most": 5, "held": {"North": 4}});
+    with_question(&synod, &draft, contest).await;
+    let differences = get(&synod, &path_of(&draft)).await["differences"].to_string();
+    assert!(differences.contains("A limit on “region” was added"), "{differences}");
     synod.gateway.stop().await;
 }
 

@@ -44,8 +44,8 @@ impl Elections {
             let posts = CalledPost::all_in(&first, &self.history(&first).await?);
             let Some(post) = posts.get(usize::from(number)) else { return Ok(Vec::new()) };
             inherited.extend_from_slice(post.seat_limits());
-            // Nobody can exceed a maximum of all the post's seats.
-            own.retain(|limit| limit.at_least > 0 || limit.at_most < Some(post.contest().seats));
+            // A maximum of all the post's seats never binds, unless seats elsewhere count towards it.
+            own.retain(|limit| limit.at_least > 0 || !limit.held.is_empty() || limit.at_most < Some(post.contest().seats));
         } else if let Some((earlier, contest)) = self.run_offs().earlier_round(draft) {
             inherited.extend_from_slice(&earlier.terms().bylaws(usize::from(contest)).limits);
         } else {
