@@ -150,8 +150,9 @@ pub fn is_garbled(name: &str) -> bool {
         // UTF-8 has several bytes for a letter, and Windows or an old Mac shows each of them.
         let is_split = match c {
             'Ã' | '√' | 'ƒ' => !after.is_ascii(),
-            '≈' => !after.is_ascii() && (after.is_alphabetic() || matches!(after, '†' | '°')),
+            '≈' => !after.is_ascii() && !after.is_numeric() && !matches!(after, '€' | '£' | '¥'),
             'Ä' | 'Å' | 'Ð' | 'Ñ' => is_later_byte(after),
+            '’' | '”' => matches!(before, 'Ä' | 'Å' | 'Ð' | 'Ñ') && after.is_alphabetic(),
             'â' => after == '€',
             '‚' => after == 'Ä' && before.is_alphabetic(),
             _ => false,

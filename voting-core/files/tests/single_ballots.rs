@@ -441,10 +441,15 @@ fn offices_in_brackets_and_other_spellings_get_a_note() {
     {
         assert_has(&ballots(garbled), "looks garbled");
     }
-    for garbled in ["ErdoÄŸan", "Åžahin", "≈†koda", "O‚ÄôNeil", "PetroviÄ‡", "Petroviƒá", "Ð˜Ð²Ð°Ð½"] {
+    for garbled in ["ErdoÄŸan", "Åžahin", "≈†koda", "O‚ÄôNeil", "PetroviÄ‡", "Petroviƒá", "Ð˜Ð²Ð°Ð½", "Å’uvre", "Ku≈∫ma", "Sz≈±cs"]
+    {
         assert_has(&ballots(garbled), "looks garbled");
     }
-    for text in ["Voter,Vote|1,Ada|2,José|3,Jos?", "Voter,Vote|1,Ada|2,Škoda|3,Å\u{a0}koda"] {
+    for text in [
+        "Voter,Vote|1,Ada|2,José|3,Jos?",
+        "Voter,Vote|1,Ada|2,Kafé på torget|3,Kaf? på torget",
+        "Voter,Vote|1,Ada|2,Škoda|3,Å\u{a0}koda",
+    ] {
         assert_has(&plain("", text).unwrap().1, "are counted as different candidates");
     }
     for name in ["Å bygge ny hall", "Roof (≈€5000)", "“KYLLÄ”", "MUÑOZ", "Acme™Pro", "H²O Club", "JOÃO", "Åsa Älv", "Who?"]
@@ -593,7 +598,8 @@ fn points_beside_a_column_of_names_are_not_passed_over() {
     }
     assert_eq!(plain("", "Voter,Vote,Score|1,Ada,0|2,Bob,0|3,Ada,0").unwrap().0, "Ada");
     let teams = outcome(counter(""), "User Name,Team,Points|ada,Red,9|bob,Blue,6|cyd,Blue,5", &weighed_by("Points"));
-    assert_has(&teams.unwrap_err(), "contain names");
+    assert_has(&teams.unwrap_err(), "`User Name`, `Team` could each say whom the votes are for");
+    assert_has(&plain("", "Candidate,Points|ada,|bob,9|cyd,").unwrap_err(), "could have the votes for each name");
 }
 
 #[test]
@@ -602,6 +608,64 @@ fn the_users_of_a_poll_are_not_counted_in_place_of_its_answers() {
         let text = format!("#,User Name,User Email,{question}|1,Kim,k@example.org,Monday|2,Max,m@example.org,Tuesday");
         assert_has(&plain("", &text).unwrap_err(), "no column contains recognisable votes");
     }
+}
+
+#[test]
+fn voters_are_not_counted_in_place_of_answers_that_look_like_other_data() {
+    for voters in ["User Name", "Name", "Owner", "Company", "Flat"] {
+        for (question, one, other) in
+            [("Preferred date", "Monday", "Tuesday"), ("Language", "French", "Welsh"), ("Fee", "50", "60")]
+        {
+            for weights in ["Shares", "Weight"] {
+                let text = format!("{voters},{question},{weights}|Kim,{one},5|Max,{other},3|Eve,{other},4");
+                if let Ok((winner, _)) = outcome(counter(""), &text, &weighed_by(weights)) {
+                    assert_eq!(winner, other, "{text}");
+                }
+                let named = ReadOptions { rank_columns: vec![question.into()], ..weighed_by(weights) };
+                assert_eq!(outcome(counter(""), &text, &named).unwrap().0, other, "{text}");
+            }
+        }
+    }
+    for text in [
+        "Preferred date,Company|Monday,Kim|Tuesday,Max|Tuesday,Eve",
+        "Owner,Preferred date,Votes|Kim,Monday,5|Max,Tuesday,3|Eve,Tuesday,4",
+        "Company,Preferred date|Kim,Monday|Max,Tuesday|Eve,Tuesday",
+        "User Name,Preferred date,Votes|Kim,Monday,5|Max,Tuesday,3|Eve,Tuesday,4",
+        "Name,Preferred date,Weight|Kim,Monday,5|Max,Tuesday,3|Eve,Tuesday,4",
+    ] {
+        assert_has(&plain("", text).unwrap_err(), "or the voters, whose answers");
+    }
+    let shares = outcome(counter(""), "User Name,Chair,Shares|Kim,Ada,5|Max,Bob,3|Eve,Bob,4", &weighed_by("Shares"));
+    assert_eq!(shares.unwrap().0, "Bob");
+    assert_eq!(plain("", "Name,Age,Votes|Kim,50,5|Max,60,3|Eve,60,4").unwrap().0, "Kim");
+}
+
+#[test]
+fn choices_that_hardly_repeat_are_not_taken_for_voters() {
+    for text in [
+        "Voter,Chair,Weight,Date|Kim,Ada,5,2026-01-01|Max,Bob,3,2026-01-01|Eve,Cyd,1,2026-01-01",
+        "Chair,Comment,Weight|Ada,,5|Bob,thanks,3|Cyd,,1",
+        "Timestamp,Chair,Weight|1/5/2026 10:00,Ada,5|1/5/2026 10:00,Bob,3",
+    ] {
+        assert_eq!(plain("", text).unwrap().0, "Ada", "{text}");
+    }
+    let ticked = r#"Board members,Network ID|"Ada, Bob",x1|"Ada, Cyd",x1|Ada,x2|Bob,x3"#;
+    assert_eq!(plain("method = 'approval'", ticked).unwrap().0, "Ada");
+}
+
+#[test]
+fn several_names_in_a_cell_do_not_become_one_candidate() {
+    for text in [
+        "Voter,Vote|1,Ada > Bob > Cyd|2,Ada > Cyd > Bob|3,Bob > Ada = Cyd",
+        "Voter,Vote|1,Ada>Bob|2,Bob>Ada|3,Ada",
+        "Vote,Count|Ada > Bob,5|Bob > Ada,3",
+    ] {
+        assert_has(&plain("method = 'instant-runoff'", text).unwrap_err(), "looks like a whole ranking");
+    }
+    assert_eq!(plain("", "Voter,Vote|1,Sport > Golf|2,Sport > Polo|3,Sport > Golf|4,> 50").unwrap().0, "Sport > Golf");
+    let named = ReadOptions { rank_columns: vec!["Board".into()], ..ReadOptions::default() };
+    let ticked = outcome(counter("method = 'approval'"), r#"Voter,Board|1,"Ada, Bob"|2,"Ada, Cyd"|3,Ada|4,Bob"#, &named);
+    assert_has(&ticked.unwrap_err(), "`Ada, Cyd` could be one name or several");
 }
 
 #[test]

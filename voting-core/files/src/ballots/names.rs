@@ -274,11 +274,11 @@ fn without_accents(key: &str) -> String {
 
 /// Whether one key has lost letters of the other to a wrong encoding: `jos?` for `josé`, or `å koda` for `škoda`.
 fn differ_by_lost_letters(one: &str, other: &str) -> bool {
-    let has_lost = |garbled: &str, whole: &str| {
-        let marked = garbled.replace("å ", "?");
+    let is_marked = |marked: &str, whole: &str| {
         marked.chars().count() == whole.chars().count()
             && marked.chars().zip(whole.chars()).all(|(mark, letter)| mark == letter || (mark == '?' && !letter.is_ascii()))
     };
+    let has_lost = |garbled: &str, whole: &str| is_marked(garbled, whole) || is_marked(&garbled.replace("å ", "?"), whole);
     one != other && (has_lost(one, other) || has_lost(other, one))
 }
 

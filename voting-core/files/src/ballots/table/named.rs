@@ -15,11 +15,13 @@ use super::marks::append_rank;
 use super::plan::Plan;
 use super::vocabulary::{Answer, answer, folded, names_an_order, says_invalid};
 use super::{Rows, Survey};
-use crate::ballots::{Advice, BallotFile, Ballots, Format, Note, ReadError, ReadOptions, Setting, listed};
+use crate::ballots::{Advice, BallotFile, Ballots, Format, Note, ReadError, ReadOptions, Reason, Setting, listed};
 use crate::blt::clip;
 
 /// Separators between names in one cell, the least ambiguous first.
 const SEPARATORS: [char; 6] = ['\n', '|', ';', ',', '/', '&'];
+/// Signs between the names of a ranking such as `Ada > Bob = Cyd`.
+const ARROWS: [char; 2] = ['>', '='];
 /// Most cells with a line break that get a note each.
 const MAX_LINE_BREAK_NOTES: usize = 5;
 
@@ -59,7 +61,7 @@ impl<'a> CellIndex<'a> {
         texts.sort_unstable();
         let alone: HashSet<&str> = texts.iter().map(|(_, text)| *text).collect();
         let unbroken = unbroken_names(survey, options);
-        let recurring = recurring_parts(&alone);
+        let lists = ListSigns::of(&alone);
         let (mut blanks, mut invalid, mut notes) = (Vec::new(), Vec::new(), Vec::new());
         for (line, text) in texts {
             let (rows, _) = survey.texts[text];
@@ -84,8 +86,12 @@ impl<'a> CellIndex<'a> {
                         None if is_whole => vec![text],
                         None => parts(text, separator, &alone, &names),
                     };
-                    let is_unsplit = !is_whole && parts == [text] && text.contains(';');
-                    if is_unsplit && options.candidates.is_empty() && text.split(';').any(|part| recurring.contains(part.trim())) {
+                    let is_unsplit = !is_whole && parts == [text];
+                    if is_unsplit && lists.is_ranking(text) {
+                        let what = format!("`{}` looks like a whole ranking", clip(text));
+                        return Err(ReadError::new(Reason::Wrong, what, "give each rank a column of its own").at(line));
+                    }
+                    if is_unsplit && options.candidates.is_empty() && lists.may_be_list(text, &alone) {
                         let what = format!("`{}` could be one name or several", clip(text));
                         return Err(ReadError::ambiguous(Setting::Candidates, what, Advice::NameCandidates).at(line));
                     }
@@ -128,11 +134,36 @@ fn unbroken_names(survey: &Survey, options: &ReadOptions) -> HashSet<String> {
     cells.chain(options.candidates.iter().map(String::as_str)).map(folded).collect()
 }
 
-/// Returns the texts between semicolons that occur in more than one cell. Items of lists recur; parts of a name do not.
-fn recurring_parts<'t>(cells: &HashSet<&'t str>) -> HashSet<&'t str> {
+/// What a table's cells show about lists of names. Items of lists recur; parts of a name do not.
+struct ListSigns<'t> {
+    between_semicolons: HashSet<&'t str>,
+    between_arrows: HashSet<&'t str>,
+    /// Whether commas plainly separate the names in some cell.
+    has_commas: bool,
+}
+
+impl<'t> ListSigns<'t> {
+    fn of(cells: &HashSet<&'t str>) -> Self {
+        let has_commas = cells.iter().any(|cell| cell.contains(',') && cell.split(',').all(|part| cells.contains(part.trim())));
+        Self { between_semicolons: recurring_parts(cells, &[';']), between_arrows: recurring_parts(cells, &ARROWS), has_commas }
+    }
+
+    fn is_ranking(&self, text: &str) -> bool {
+        let known = text.split(ARROWS).filter(|part| self.between_arrows.contains(part.trim()));
+        text.contains('>') && !text.contains('<') && known.count() > 1
+    }
+
+    fn may_be_list(&self, text: &str, cells: &HashSet<&str>) -> bool {
+        (text.contains(';') && text.split(';').any(|part| self.between_semicolons.contains(part.trim())))
+            || (self.has_commas && text.contains(',') && text.split(',').any(|part| cells.contains(part.trim())))
+    }
+}
+
+/// Returns the texts between these separators that occur in more than one cell.
+fn recurring_parts<'t>(cells: &HashSet<&'t str>, separators: &[char]) -> HashSet<&'t str> {
     let mut seen = HashSet::new();
     let mut recurring = HashSet::new();
-    for part in cells.iter().flat_map(|cell| cell.split(';')).map(str::trim) {
+    for part in cells.iter().flat_map(|cell| cell.split(separators)).map(str::trim) {
         if !part.is_empty() && !seen.insert(part) {
             recurring.insert(part);
         }

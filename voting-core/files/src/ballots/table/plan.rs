@@ -2,6 +2,7 @@
 
 mod questions;
 mod results;
+mod voters;
 mod weights;
 
 use indexmap::IndexSet;
@@ -25,8 +26,6 @@ use crate::blt::clip;
 const MAX_COLUMNS: usize = 16 * MAX_OPTIONS;
 /// The highest number that may stand for an answer, as 3 does for an abstention.
 const MAX_CODE: u64 = 3;
-/// The folded heading of either the voters or the candidates.
-const USER_NAME: &str = "user name";
 /// Words for a voter, in headings such as `Judge 1`.
 const JUDGES: [&str; 7] = ["judge", "juror", "jury", "juré", "juez", "reviewer", "voter"];
 /// Headings above what such voters judge.
@@ -215,12 +214,12 @@ pub(super) fn plan(rows: &[Row], options: &ReadOptions, meanings: &Meanings) -> 
     if weight.is_none() {
         table.check_no_answers_beside(&layout)?;
     }
+    table.check_not_voters(&layout, weight).map_err(|error| error.with_choices(&head.names))?;
     let used = |column: usize| weight == Some(column) || layout.uses(column);
     // Beside a single ballot, a name is the voter's.
     let is_name =
         |column: usize| weight.is_none() && matches!(folded(table.name(column)).as_str(), "name" | "full name" | "your name");
-    let is_user = |column: usize| folded(table.name(column)) == USER_NAME;
-    let is_voter = |column: usize| table.kinds[column] == Heading::Voter || is_name(column) || is_user(column);
+    let is_voter = |column: usize| table.kinds[column] == Heading::Voter || is_name(column) || table.has_user_names(column);
     let voters = (0..table.kinds.len()).filter(|column| is_voter(*column) && !used(*column)).collect();
     let votes = table.votes_of_totals(&layout)?.filter(|votes| weight == Some(votes.total));
     let seats = match &layout {
@@ -608,6 +607,10 @@ impl Table<'_> {
                 let what = "no column contains recognisable votes";
                 let next = Advice::NameColumns(self.head.names.clone());
                 Err(ReadError::ambiguous(Setting::CandidateColumns, what, next).at(self.head.line.max(1)))
+            }
+            several if several.iter().any(|column| self.has_user_names(*column)) => {
+                let what = format!("{} could each say whom the votes are for", listed(&self.labels(several)));
+                Err(ReadError::ambiguous(Setting::RankColumns, what, Advice::NameRankColumns).at(self.head.line))
             }
             several => {
                 let names: Vec<String> = several.iter().map(|column| self.name(*column).to_owned()).collect();

@@ -4,10 +4,8 @@
 //! several questions, of which the user must choose one.
 
 use super::super::super::answers::{Side, are_opposites, side};
-use super::super::people::names_a_list;
-use super::super::totals::names_votes;
-use super::super::vocabulary::{Heading, folded, in_brackets, names_a_weight};
-use super::{Layout, Row, Table, USER_NAME};
+use super::super::vocabulary::{Heading, folded, in_brackets};
+use super::{Layout, Row, Table};
 use crate::ballots::words::non_vote;
 use crate::ballots::{Advice, ReadError, Reason, Setting, listed};
 use crate::blt::clip;
@@ -40,31 +38,6 @@ impl Table<'_> {
             if holds_votes {
                 *kind = Heading::Other;
             }
-        }
-    }
-
-    /// Takes a column of user names for the voters, if another column may say whom they chose. If none does, they are the candidates.
-    pub(super) fn reconsider_user_names(&mut self) {
-        let Some(users) = self.columns_of(&Heading::Other).find(|column| folded(self.name(*column)) == USER_NAME) else { return };
-        let mut columns = self.kinds.iter().zip(&self.head.names);
-        let has_totals = columns.any(|(kind, name)| (*kind == Heading::Weight || names_votes(name)) && !names_a_weight(name));
-        if (0..self.kinds.len()).any(|column| column != users && self.may_have_choices(column, has_totals)) {
-            self.kinds[users] = Heading::Voter;
-        }
-    }
-
-    /// Beside totals, a list or an unknown column describes the candidates, unless it has a question or ticks.
-    fn may_have_choices(&self, column: usize, has_totals: bool) -> bool {
-        let name = self.name(column);
-        let stats = self.stats(column);
-        let has_ticks = stats.numbers > stats.digits + stats.ayes;
-        match self.kinds[column] {
-            Heading::Rank { .. } => true,
-            Heading::CandidateOfLine => !(has_totals && names_a_list(name)),
-            Heading::Other | Heading::BareNumber(_) => !has_totals || is_question(name) || has_ticks,
-            // `Preferred date` may well be the question.
-            Heading::Metadata | Heading::MaybeMetadata => is_question(name) || (!has_totals && stats.has_texts()),
-            _ => false,
         }
     }
 

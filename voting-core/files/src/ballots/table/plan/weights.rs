@@ -49,7 +49,7 @@ impl Table<'_> {
             return Err(ReadError::ambiguous(Setting::WeightColumn, what, Advice::NameWeightColumn));
         }
         if layout.only_column().is_some()
-            && let Some(column) = unread.iter().find(|column| self.kinds[**column] == Heading::ScoreOfLine && self.varies(**column))
+            && let Some(column) = unread.iter().find(|column| self.has_unequal_points(**column))
         {
             doubt = Some((*column, "could have the votes for each name, but would not be read"));
         }
@@ -92,7 +92,7 @@ impl Table<'_> {
         listed(&self.labels(columns))
     }
 
-    fn filled(&self, column: usize) -> impl Iterator<Item = &str> {
+    pub(super) fn filled(&self, column: usize) -> impl Iterator<Item = &str> {
         self.rows.iter().map(move |row| row.cell(column)).filter(|cell| !cell.is_empty())
     }
 
@@ -115,6 +115,11 @@ impl Table<'_> {
         let has_unit = unit.is_some_and(|unit| self.filled(column).all(|cell| cell.ends_with(unit)));
         let is_named = heading.split(' ').any(ends_like_a_share) || self.name(column).contains('%');
         (is_named || (has_unit && self.kinds[column] != Heading::Metadata)) && self.varies(column)
+    }
+
+    fn has_unequal_points(&self, column: usize) -> bool {
+        let has_gaps = self.stats(column).most > 0 && self.filled(column).count() < self.rows.len();
+        self.kinds[column] == Heading::ScoreOfLine && (has_gaps || self.varies(column))
     }
 
     fn varies(&self, column: usize) -> bool {

@@ -1,0 +1,107 @@
+//! Columns of names that may be either the voters or the candidates.
+//!
+//! If the question's heading looks like other data, as `Preferred date` does, the voters are the only names left to count.
+
+use super::super::head::Kind;
+use super::super::people::names_a_list;
+use super::super::totals::names_votes;
+use super::super::vocabulary::{Heading, ends_like_a_share, folded, is_share_word, names_a_weight};
+use super::questions::is_question;
+use super::{Layout, Table, distinct};
+use crate::ballots::{Advice, ReadError, Setting, listed};
+use crate::blt::clip;
+
+/// Headings of those who often have several votes.
+const OWNERS: [&str; 2] = ["owner", "shareholder"];
+
+impl Table<'_> {
+    pub(super) fn has_user_names(&self, column: usize) -> bool {
+        folded(self.name(column)) == "user name"
+    }
+
+    /// Takes a column of user names for the voters, if another column may say whom they chose. If none does, they are the candidates.
+    pub(super) fn reconsider_user_names(&mut self) {
+        let Some(users) = self.columns_of(&Heading::Other).find(|column| self.has_user_names(*column)) else { return };
+        let may_count = |column: usize| self.kinds[column] == Heading::Weight || names_votes(self.name(column));
+        let has_totals = (0..self.kinds.len()).any(|column| may_count(column) && !self.weighs_voters(column));
+        if (0..self.kinds.len()).any(|column| column != users && self.may_have_choices(column, has_totals)) {
+            self.kinds[users] = Heading::Voter;
+        }
+    }
+
+    /// Refuses to count names that hardly ever repeat, while a column that does repeat stays unread.
+    pub(super) fn check_not_voters(&self, layout: &Layout, weight: Option<usize>) -> Result<(), ReadError> {
+        let Some(names) = layout.only_column() else { return Ok(()) };
+        let is_settled = !self.options.rank_columns.is_empty() || !self.options.candidates.is_empty();
+        if is_settled || !self.may_have_voters(names, weight) {
+            return Ok(());
+        }
+        let answers: Vec<usize> =
+            (0..self.kinds.len()).filter(|column| Some(*column) != weight && self.may_have_answers(*column, names)).collect();
+        if answers.is_empty() {
+            return Ok(());
+        }
+        let what = format!(
+            "`{}` could have the candidates, or the voters, whose answers are then among these columns: {}",
+            clip(self.name(names)),
+            listed(&self.labels(&answers))
+        );
+        Err(ReadError::ambiguous(Setting::RankColumns, what, Advice::NameRankColumns).at(self.head.line))
+    }
+
+    fn may_have_voters(&self, column: usize, weight: Option<usize>) -> bool {
+        let heading = self.name(column);
+        let is_known = matches!(self.kinds.get(column), Some(Heading::CandidateOfLine | Heading::Rank { .. }))
+            || is_question(heading)
+            || self.stats(column).has_words();
+        if is_known || self.kinds.contains(&Heading::Voter) || !matches!(self.head.kind, Kind::Usual) {
+            return false;
+        }
+        // Totals have one row for each candidate, too.
+        if let Some(weight) = weight {
+            let are_single = self.weighs_voters(weight) || (self.is_weighted && !names_votes(self.name(weight)));
+            if !are_single && !self.has_user_names(column) && !OWNERS.contains(&folded(heading).as_str()) {
+                return false;
+            }
+        }
+        // A cell may have several choices. Those repeat even if whole cells do not.
+        let names: Vec<&str> = self.filled(column).flat_map(|cell| cell.split([',', ';', '|', '>', '\n'])).map(str::trim).collect();
+        4 * distinct(names.iter().copied()).len() > 3 * names.len()
+    }
+
+    /// Whether a column that is not read is filled in like the answers of those `voters`.
+    fn may_have_answers(&self, column: usize, voters: usize) -> bool {
+        let heading = self.name(column);
+        let is_unknown =
+            matches!(self.kinds[column], Heading::Other | Heading::BareNumber(_) | Heading::Metadata | Heading::MaybeMetadata);
+        let has_figures = names_votes(heading) || heading.contains('%') || is_share_word(&folded(heading));
+        // A form puts its own data, such as the time, before the answers.
+        let is_from_form = column < voters && self.filled(column).all(|cell| cell.starts_with(|c: char| c.is_ascii_digit()));
+        if column == voters || heading.is_empty() || !is_unknown || has_figures || is_from_form {
+            return false;
+        }
+        let filled = self.filled(column).count();
+        2 * filled > self.rows.len() && distinct(self.filled(column)).len() < filled
+    }
+
+    /// Whether a heading says that its numbers belong to single voters, and not to totals.
+    fn weighs_voters(&self, column: usize) -> bool {
+        let heading = self.name(column);
+        names_a_weight(heading) || folded(heading).split(' ').any(ends_like_a_share)
+    }
+
+    /// Beside totals, a list or an unknown column describes the candidates, unless it has a question or ticks.
+    fn may_have_choices(&self, column: usize, has_totals: bool) -> bool {
+        let name = self.name(column);
+        let stats = self.stats(column);
+        let has_ticks = stats.numbers > stats.digits + stats.ayes;
+        match self.kinds[column] {
+            Heading::Rank { .. } => true,
+            Heading::CandidateOfLine => !(has_totals && names_a_list(name)),
+            Heading::Other | Heading::BareNumber(_) => !has_totals || is_question(name) || has_ticks,
+            // `Preferred date` may well be the question.
+            Heading::Metadata | Heading::MaybeMetadata => is_question(name) || (!has_totals && stats.has_texts()),
+            _ => false,
+        }
+    }
+}
