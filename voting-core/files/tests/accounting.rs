@@ -835,7 +835,7 @@ fn no_doubt_about_the_sums_of_lists_is_reduced_to_a_note() {
 }
 
 #[track_caller]
-fn advice(rules: &str, text: &str) -> String {
+pub(crate) fn advice(rules: &str, text: &str) -> String {
     match counter(rules).read("votes.csv", text.as_bytes(), &ReadOptions::default(), &Meanings::default()) {
         Err(OpenError::Content { error, .. }) => error.advice.to_string(),
         _ => panic!("not refused: {text}"),

@@ -11,6 +11,7 @@ use voting_ballot_files::{FileCounter, ReadOptions, Source};
 use voting_count::CountMethodId::{Approval, Plurality, Score};
 use voting_count::Rules;
 
+use crate::accounting::advice;
 use crate::ballot_tables::formatted;
 use crate::support::{by, count_with, counter, names, notes, read_rules, read_with};
 
@@ -628,6 +629,7 @@ fn voters_are_not_counted_in_place_of_answers_that_look_like_other_data() {
     }
     for text in [
         "Preferred date,Company|Monday,Kim|Tuesday,Max|Tuesday,Eve",
+        "Preferred date,Company|2026-05-01,Kim|2026-05-02,Max|2026-05-02,Eve",
         "Owner,Preferred date,Votes|Kim,Monday,5|Max,Tuesday,3|Eve,Tuesday,4",
         "Company,Preferred date|Kim,Monday|Max,Tuesday|Eve,Tuesday",
         "User Name,Preferred date,Votes|Kim,Monday,5|Max,Tuesday,3|Eve,Tuesday,4",
@@ -654,15 +656,31 @@ fn choices_that_hardly_repeat_are_not_taken_for_voters() {
 }
 
 #[test]
+fn the_advice_on_names_that_may_be_voters_keeps_the_order_within_a_cell() {
+    let rules = "method = 'instant-runoff'";
+    let text = "Board,Language|Ada;Bob;Cyd;Dan,en|Ada;Eve;Fay;Gus,en|Bob;Ada;Hal;Ian;Jo,en";
+    assert_eq!(advice(rules, &text.replace('|', "\n")), "list the candidates");
+    let candidates = names(&["Ada", "Bob", "Cyd", "Dan", "Eve", "Fay", "Gus", "Hal", "Ian", "Jo"]);
+    let listed = ReadOptions { candidates, ..ReadOptions::default() };
+    assert_eq!(outcome(counter(rules), text, &listed).unwrap().0, "Ada");
+}
+
+#[test]
 fn several_names_in_a_cell_do_not_become_one_candidate() {
     for text in [
         "Voter,Vote|1,Ada > Bob > Cyd|2,Ada > Cyd > Bob|3,Bob > Ada = Cyd",
         "Voter,Vote|1,Ada>Bob|2,Bob>Ada|3,Ada",
         "Vote,Count|Ada > Bob,5|Bob > Ada,3",
+        "Voter,Vote|1,Ada > Bob|2,Ada > Bob|3,Ada > Cyd",
+        "Voter,Vote|1,Ada > Bob > Cyd|2,Ada > Bob > Cyd|3,Ada",
     ] {
         assert_has(&plain("method = 'instant-runoff'", text).unwrap_err(), "looks like a whole ranking");
     }
     assert_eq!(plain("", "Voter,Vote|1,Sport > Golf|2,Sport > Polo|3,Sport > Golf|4,> 50").unwrap().0, "Sport > Golf");
+    let routes = "Voter,Vote|1,Leeds > York|2,York > Leeds|3,Leeds > York";
+    assert_has(&advice("", &routes.replace('|', "\n")), "if it is one name, list the candidates");
+    let listed = ReadOptions { candidates: names(&["Leeds > York", "York > Leeds"]), ..ReadOptions::default() };
+    assert_eq!(outcome(counter(""), routes, &listed).unwrap().0, "Leeds > York");
     let named = ReadOptions { rank_columns: vec!["Board".into()], ..ReadOptions::default() };
     let ticked = outcome(counter("method = 'approval'"), r#"Voter,Board|1,"Ada, Bob"|2,"Ada, Cyd"|3,Ada|4,Bob"#, &named);
     assert_has(&ticked.unwrap_err(), "`Ada, Cyd` could be one name or several");

@@ -15,7 +15,7 @@ use super::marks::append_rank;
 use super::plan::Plan;
 use super::vocabulary::{Answer, answer, folded, names_an_order, says_invalid};
 use super::{Rows, Survey};
-use crate::ballots::{Advice, BallotFile, Ballots, Format, Note, ReadError, ReadOptions, Reason, Setting, listed};
+use crate::ballots::{Advice, BallotFile, Ballots, Format, Note, ReadError, ReadOptions, Setting, listed};
 use crate::blt::clip;
 
 /// Separators between names in one cell, the least ambiguous first.
@@ -62,6 +62,7 @@ impl<'a> CellIndex<'a> {
         let alone: HashSet<&str> = texts.iter().map(|(_, text)| *text).collect();
         let unbroken = unbroken_names(survey, options);
         let lists = ListSigns::of(&alone);
+        let is_ranked = options.method.is_some_and(|method| method.form() == BallotForm::Ranking);
         let (mut blanks, mut invalid, mut notes) = (Vec::new(), Vec::new(), Vec::new());
         for (line, text) in texts {
             let (rows, _) = survey.texts[text];
@@ -87,9 +88,10 @@ impl<'a> CellIndex<'a> {
                         None => parts(text, separator, &alone, &names),
                     };
                     let is_unsplit = !is_whole && parts == [text];
-                    if is_unsplit && lists.is_ranking(text) {
+                    if is_unsplit && lists.is_ranking(text, is_ranked) {
                         let what = format!("`{}` looks like a whole ranking", clip(text));
-                        return Err(ReadError::new(Reason::Wrong, what, "give each rank a column of its own").at(line));
+                        let next = "give each rank a column of its own or, if it is one name, list the candidates";
+                        return Err(ReadError::ambiguous(Setting::Candidates, what, next).at(line));
                     }
                     if is_unsplit && options.candidates.is_empty() && lists.may_be_list(text, &alone) {
                         let what = format!("`{}` could be one name or several", clip(text));
@@ -148,9 +150,10 @@ impl<'t> ListSigns<'t> {
         Self { between_semicolons: recurring_parts(cells, &[';']), between_arrows: recurring_parts(cells, &ARROWS), has_commas }
     }
 
-    fn is_ranking(&self, text: &str) -> bool {
-        let known = text.split(ARROWS).filter(|part| self.between_arrows.contains(part.trim()));
-        text.contains('>') && !text.contains('<') && known.count() > 1
+    /// Unless the method `is_ranked`, only names that recur tell a ranking from an option such as `Sport > Golf`.
+    fn is_ranking(&self, text: &str, is_ranked: bool) -> bool {
+        let is_name = |part: &&str| self.between_arrows.contains(part) || (is_ranked && part.starts_with(char::is_alphabetic));
+        text.contains('>') && !text.contains('<') && text.split(ARROWS).map(str::trim).filter(is_name).count() > 1
     }
 
     fn may_be_list(&self, text: &str, cells: &HashSet<&str>) -> bool {

@@ -214,7 +214,7 @@ pub(super) fn plan(rows: &[Row], options: &ReadOptions, meanings: &Meanings) -> 
     if weight.is_none() {
         table.check_no_answers_beside(&layout)?;
     }
-    table.check_not_voters(&layout, weight).map_err(|error| error.with_choices(&head.names))?;
+    table.check_not_voters(&layout, weight)?;
     let used = |column: usize| weight == Some(column) || layout.uses(column);
     // Beside a single ballot, a name is the voter's.
     let is_name =

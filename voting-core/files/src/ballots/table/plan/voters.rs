@@ -13,6 +13,7 @@ use crate::blt::clip;
 
 /// Headings of those who often have several votes.
 const OWNERS: [&str; 2] = ["owner", "shareholder"];
+const BETWEEN_CHOICES: [char; 5] = [',', ';', '|', '>', '\n'];
 
 impl Table<'_> {
     pub(super) fn has_user_names(&self, column: usize) -> bool {
@@ -46,7 +47,13 @@ impl Table<'_> {
             clip(self.name(names)),
             listed(&self.labels(&answers))
         );
-        Err(ReadError::ambiguous(Setting::RankColumns, what, Advice::NameRankColumns).at(self.head.line))
+        // In a column of ranks, the names of one cell would share a rank.
+        if matches!(layout, Layout::OneCell(_)) && self.filled(names).any(|cell| cell.contains(BETWEEN_CHOICES)) {
+            return Err(ReadError::ambiguous(Setting::Candidates, what, Advice::NameCandidates).at(self.head.line));
+        }
+        Err(ReadError::ambiguous(Setting::RankColumns, what, Advice::NameRankColumns)
+            .with_choices(&self.head.names)
+            .at(self.head.line))
     }
 
     fn may_have_voters(&self, column: usize, weight: Option<usize>) -> bool {
@@ -65,7 +72,7 @@ impl Table<'_> {
             }
         }
         // A cell may have several choices. Those repeat even if whole cells do not.
-        let names: Vec<&str> = self.filled(column).flat_map(|cell| cell.split([',', ';', '|', '>', '\n'])).map(str::trim).collect();
+        let names: Vec<&str> = self.filled(column).flat_map(|cell| cell.split(BETWEEN_CHOICES)).map(str::trim).collect();
         4 * distinct(names.iter().copied()).len() > 3 * names.len()
     }
 
@@ -75,8 +82,8 @@ impl Table<'_> {
         let is_unknown =
             matches!(self.kinds[column], Heading::Other | Heading::BareNumber(_) | Heading::Metadata | Heading::MaybeMetadata);
         let has_figures = names_votes(heading) || heading.contains('%') || is_share_word(&folded(heading));
-        // A form puts its own data, such as the time, before the answers.
-        let is_from_form = column < voters && self.filled(column).all(|cell| cell.starts_with(|c: char| c.is_ascii_digit()));
+        // A form puts the time of each response before the answers.
+        let is_from_form = column < voters && self.filled(column).all(is_timestamp);
         if column == voters || heading.is_empty() || !is_unknown || has_figures || is_from_form {
             return false;
         }
@@ -104,4 +111,10 @@ impl Table<'_> {
             _ => false,
         }
     }
+}
+
+/// Whether a cell has both a date and a time, as `1/5/2026 10:00` does.
+fn is_timestamp(cell: &str) -> bool {
+    let Some((date_and_hour, _)) = cell.split_once(':') else { return false };
+    cell.starts_with(|c: char| c.is_ascii_digit()) && date_and_hour.contains(['/', '-', '.'])
 }
