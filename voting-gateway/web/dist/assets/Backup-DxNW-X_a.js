@@ -1,1 +1,0 @@
-import{Tn as e,in as t,pt as n}from"./application-BGvOFSSm.js";import"./index-pmQd5M7t.js";/* empty css              */import{t as r}from"./BackupSetup-DYUVXOBP.js";var i=e();function a(){let e=t();return(0,i.jsx)(n,{title:e(`start.steps.backup.name`),lead:e(`start.steps.backup.lead`),children:(0,i.jsx)(r,{})})}export{a as default};

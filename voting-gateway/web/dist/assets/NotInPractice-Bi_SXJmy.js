@@ -1,1 +1,0 @@
-import{Tn as e,in as t,pt as n}from"./application-BGvOFSSm.js";import{r}from"./place-Df2i7lS3.js";var i=e();function a(){let e=t(`desk.practice`);return(0,i.jsx)(n,{title:e(`nothingNew.title`),lead:e(`nothingNew.lead`),narrow:!0,children:(0,i.jsx)(`p`,{children:(0,i.jsx)(`a`,{href:`${r}/`,children:e(`toRealSite`)})})})}export{a as default};

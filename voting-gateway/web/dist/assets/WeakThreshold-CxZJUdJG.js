@@ -1,1 +1,0 @@
-import{Gt as e,Tn as t,in as n}from"./application-BGvOFSSm.js";import{$ as r}from"./ballot-eK8Nu_Kw.js";var i=t();function a({threshold:t,trustees:a}){let o=n(`election.secrecy`);return r({sealing:{threshold:t,trustees:a}})?(0,i.jsx)(e,{tone:`warning`,children:(0,i.jsx)(`p`,{children:o(`weak`)})}):null}export{a as t};

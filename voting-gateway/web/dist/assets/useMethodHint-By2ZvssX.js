@@ -1,1 +1,0 @@
-import{o as e}from"./settings-BiPk-1GL.js";import{dt as t}from"./ballot-eK8Nu_Kw.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};
