@@ -591,7 +591,7 @@ BROWSER_ENV = VOTING_BIN=$(CURDIR)/target/debug/voting CHROMIUM="$$(command -v c
 
 .PHONY: tools
 tools:
-	@command -v $(CARGO) >/dev/null || { echo "cargo is missing; install Rust 1.95 or newer: https://rustup.rs" >&2; exit 1; }
+	@command -v $(CARGO) >/dev/null || { echo "cargo is missing; install Rust 1.100 or newer: https://rustup.rs" >&2; exit 1; }
 	@command -v cc >/dev/null || { echo "a C linker is missing; install it with: apt-get install -y build-essential" >&2; exit 1; }
 
 .PHONY: lint-tools
@@ -665,8 +665,8 @@ webkit:
 .PHONY: node-modules
 node-modules:
 	$(call install,node:nodejs npm)
-	@node -e 'const [a, b] = process.versions.node.split(".").map(Number); process.exit(a > 20 || (a === 20 && b >= 19) ? 0 : 1)' \
-	  || npm install --no-audit --no-fund --prefix target/node node@22
+	@node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)' \
+	  || npm install --no-audit --no-fund --prefix target/node node@26
 	@cd $(WEB) && { [ node_modules/.package-lock.json -nt package-lock.json ] || npm ci --no-audit --no-fund; }
 
 PYTHON_OWN := target/python

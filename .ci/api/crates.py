@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 Json = Any
-FORMAT_VERSION = 57
+FORMAT_VERSION = 61
 TYPES = {"struct", "enum", "trait"}
 # The kind of an item, and the path of its definition.
 Definition = tuple[str, tuple[str, ...]]
@@ -92,7 +92,7 @@ class Crates:
         if document["format_version"] != FORMAT_VERSION:
             sys.exit(
                 f"{file} has format {document['format_version']}, but this check reads {FORMAT_VERSION}; "
-                "run it with: rustup toolchain install 1.95 && RUSTUP_TOOLCHAIN=1.95 make api"
+                "run it with: rustup toolchain install 1.100 && RUSTUP_TOOLCHAIN=1.100 make api"
             )
         self.items += [Item(file.stem, item["id"], document) for item in document["index"].values() if item["crate_id"] == 0]
         return Item(file.stem, document["root"], document)

@@ -15,7 +15,7 @@ jobs:
     timeout-minutes: 180
     container:
       # A program needs the C library that it was built with, or a newer one. So this is Debian 12, the oldest that the manual names.
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       # The image's root file system is made in namespaces of its own.
       options: --privileged
     env:

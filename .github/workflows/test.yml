@@ -32,7 +32,7 @@ jobs:
     timeout-minutes: 90
     container: &debian
       # The Makefile installs the tools by their names in Debian 12.
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       # Tests of installations make namespaces, and tests of crashes leave processes for init to reap.
       options: --privileged --init
     steps: &make
@@ -43,7 +43,7 @@ jobs:
           fetch-depth: 0
       - uses: dtolnay/rust-toolchain@master
         with:
-          toolchain: "1.95"
+          toolchain: "1.100"
           components: clippy, rustfmt
       # For the tools that Debian lacks.
       - uses: mamba-org/setup-micromamba@v2

@@ -72,6 +72,7 @@ fn self_signed(days_left: i64) -> (String, String) {
 fn open_websocket(pebble: &Pebble) -> tungstenite::Message {
     let mut roots = rustls::RootCertStore::empty();
     roots.add(CertificateDer::from_pem_file(pebble.root()).unwrap()).unwrap();
+    #[expect(deprecated, reason = "ring has no post-quantum key exchange; see rustls in Cargo.toml")]
     let builder = rustls::ClientConfig::builder_with_provider(Arc::new(rustls::crypto::ring::default_provider()));
     let config = builder.with_safe_default_protocol_versions().unwrap().with_root_certificates(roots).with_no_client_auth();
     let connection = rustls::ClientConnection::new(Arc::new(config), "localhost".try_into().unwrap()).unwrap();

@@ -305,8 +305,7 @@ fn authorities_that_change_are_compared_anew_and_time_goes_on() {
     // A new, unknown authority replaces the last one.
     world.cut = [3].into();
     world.measure();
-    for index in 0..3 {
-        let node = &mut world.nodes[index];
+    for (index, node) in world.nodes[..3].iter_mut().enumerate() {
         node.sync.reseat(&stays(index), Duration::from_secs(3) + Duration::from_mins(10));
     }
     world.follow(Some(1));

@@ -11,33 +11,47 @@ pub use voting_count::{Digest, ParseIdError};
 
 byte_id!(
     /// Hash of a block header: the identity of a block, its entries and the state after it.
-    BlockHash, 32, "a block hash"
+    BlockHash,
+    32,
+    "a block hash"
 );
 byte_id!(
     /// Hash of an entry's canonical bytes: its identity in queues and mempools.
-    EntryHash, 32, "an entry hash"
+    EntryHash,
+    32,
+    "an entry hash"
 );
 byte_id!(
     /// Hash of a ballot's signed content, without the signature: the identity of a ballot.
-    BallotHash, 32, "a ballot hash"
+    BallotHash,
+    32,
+    "a ballot hash"
 );
 byte_id!(
     /// Identifies one chain: the hash of genesis and partition. Every signature covers it.
-    ChainId, 32, "a chain id"
+    ChainId,
+    32,
+    "a chain id"
 );
 byte_id!(
     /// Identifies a voter within one election. Only the registrar can link it to a person.
-    Pseudonym, 32, "a pseudonym"
+    Pseudonym,
+    32,
+    "a pseudonym"
 );
 byte_id!(
     /// Identifies an election, and [names its chain](crate::chains). At least 80 bits are random, and none is a timestamp.
-    ElectionId, 16, "an election id"
+    ElectionId,
+    16,
+    "an election id"
 );
 byte_id!(
     /// Identifies an item of a meeting's agenda, an amendment or a decision's subject. That of a vote has the bytes of its [`ElectionId`].
     ///
     /// This type is final: its bytes are signed and stored.
-    ItemId, 16, "the id of an item"
+    ItemId,
+    16,
+    "the id of an item"
 );
 
 impl From<ElectionId> for ItemId {
@@ -132,7 +146,7 @@ impl BallotCode {
 
 impl fmt::Display for BallotCode {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for (group, bytes) in self.0.chunks_exact(5).enumerate() {
+        for (group, bytes) in self.0.as_chunks::<5>().0.iter().enumerate() {
             let bits = bytes.iter().fold(0u64, |bits, byte| (bits << 8) | u64::from(*byte));
             for digit in 0..8 {
                 if digit % 4 == 0 && (group, digit) != (0, 0) {
@@ -173,7 +187,7 @@ impl FromStr for BallotCode {
             return Err(ParseCodeError::Length(text.chars().filter(|c| *c != '-' && !c.is_whitespace()).count()));
         }
         let mut code = Self([0; BALLOT_CODE_BYTES]);
-        for (bytes, digits) in code.0.chunks_exact_mut(5).zip(digits.chunks_exact(8)) {
+        for (bytes, digits) in code.0.as_chunks_mut::<5>().0.iter_mut().zip(digits.as_chunks::<8>().0) {
             let bits = digits.iter().fold(0, |bits, digit| (bits << 5) | digit);
             bytes.copy_from_slice(&bits.to_be_bytes()[3..]);
         }
@@ -198,19 +212,23 @@ macro_rules! number_id {
 
 number_id!(
     /// Position of a block in its chain; the first block has height 1, 0 stands for genesis.
-    Height, u64
+    Height,
+    u64
 );
 number_id!(
     /// A consensus view, counted from 1; 0 stands for genesis. A view finalizes at most one block.
-    View, u64
+    View,
+    u64
 );
 number_id!(
     /// Zero-based index of an authority in its epoch.
-    AuthorityIndex, u16
+    AuthorityIndex,
+    u16
 );
 number_id!(
     /// The number of one of a network's [chains](crate::chains), from 0.
-    PartitionId, u16
+    PartitionId,
+    u16
 );
 
 impl Height {

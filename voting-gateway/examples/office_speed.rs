@@ -41,6 +41,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(50);
 async fn main() {
     let mut numbers = std::env::args().skip(1).map(|number| number.parse::<usize>().expect("VOTERS and MAILS are numbers"));
     let (voters, mails) = (numbers.next().unwrap_or(50_000), numbers.next().unwrap_or(10_000));
+    #[expect(deprecated, reason = "ring has no post-quantum key exchange; see rustls in Cargo.toml")]
     let _ = rustls::crypto::ring::default_provider().install_default(); // fails only if already installed
 
     let list = membership_list(voters);

@@ -1,7 +1,7 @@
 //! What mails and letters say: the organisation's name and logo, each voter's language, the result, and postal addresses.
 
 use futures_util::future::try_join_all;
-use mail_parser::{Message, MessageParser, MimeHeaders as _};
+use mail_parser::{Message, MessageParser};
 use reqwest::Method;
 use serde_json::{Value, json};
 use voting_api::{FiguresModel, NewElection, NewMeeting, NewSealing, PaperVoters};
@@ -80,8 +80,8 @@ async fn an_invitation_is_the_organisations_own_in_each_voters_language() {
         assert!(html.contains("solid #ffff00") && !html.contains("bgcolor=\"#ffff00\""), "white text is not on yellow: {html}");
         assert!(html.contains("href=\"https://example.org/privacy\""), "{html}");
         assert_eq!(html.matches("href=\"https://vote.example.org/vote/").count(), 1, "one button");
-        let logo = mail.parts.iter().find(|part| part.content_id().is_some()).expect("the logo is attached");
-        assert!(logo.contents().starts_with(&[0xff, 0xd8]) && logo.content_disposition().unwrap().is_inline());
+        let logo = mail.parts().find(|part| part.content_id().is_some()).expect("the logo is attached");
+        assert!(logo.decoded().starts_with(&[0xff, 0xd8]) && logo.content_disposition().unwrap().is_inline());
         assert!(
             html.contains(&format!("src=\"cid:{}\"", logo.content_id().unwrap())) && html.matches("src=").count() == 1,
             "{html}"

@@ -435,7 +435,7 @@ async fn an_invitation_names_the_meeting_and_its_start() {
     let message = mail_parser::MessageParser::default().parse(mail.data.as_bytes()).unwrap();
     assert_eq!(message.subject(), Some("Annual meeting: your link for the meeting"));
     assert!(message.body_text(0).unwrap().contains("The meeting begins on Monday, 4 May 2099"), "{}", mail.data);
-    let entry = message.attachment(0).and_then(|part| part.text_contents()).unwrap_or_default();
+    let entry = message.attachments().next().and_then(|part| part.text()).unwrap_or_default();
     assert!(entry.contains("DTSTART:20990504T170000Z") && mail.data.contains("text/calendar"), "{}", mail.data);
     hall.gateway.stop().await;
 }

@@ -120,6 +120,17 @@ const leanCurve: Plugin = {
   },
 };
 
+/** Every visitor loads the parser of texts. Its checks of its own state still throw, but without their words. */
+const leanParser: Plugin = {
+  name: 'lean-parser',
+  apply: 'build',
+  enforce: 'pre',
+  transform: {
+    filter: { id: /\/@formatjs\/icu-messageformat-parser\/index\.js$/ },
+    handler: (code) => ({ code: code.replace(/throw Error\(.*\);$/gm, 'throw Error();'), map: null }),
+  },
+};
+
 /** Plain assignments are shorter than the helpers that would imitate class fields exactly. */
 const transform = { assumptions: { setPublicClassFields: true } };
 
@@ -127,7 +138,7 @@ const transform = { assumptions: { setPublicClassFields: true } };
 const PROOF_TESTS = ['sdk/src/{audit,sealing}/**/*.test.ts', 'sdk/src/ballot/{epochs,receipt.vectors}.test.ts', 'src/pages/trustee/tasks.test.ts'];
 
 export default defineConfig({
-  plugins: [react(), texts(LOCALES), helpersInEntry, firstPages(LOCALES, { application: APPLICATION, ballot: BALLOT }), classicWorkers, tablesOfForms, copiesOfLimits, copiesForCasting, leanCurve],
+  plugins: [react(), texts(LOCALES), helpersInEntry, firstPages(LOCALES, { application: APPLICATION, ballot: BALLOT }), classicWorkers, tablesOfForms, copiesOfLimits, copiesForCasting, leanCurve, leanParser],
   // Safari 14.0 lacks logical shorthands, and Vite cannot rewrite those that hold a variable. Every language here runs left to right.
   css: { postcss: { plugins: [logical()] } },
   // Relative URLs work below any base path. The gateway rewrites those in index.html.

@@ -21,7 +21,11 @@ pub(super) type DamagedArchives = watch::Sender<BTreeSet<ElectionId>>;
 /// Damage makes records look missing, so the result would be wrong. Retry later: the archive is being rewritten. Tasks that
 /// `work` spawns are not covered.
 pub async fn unless_damaged<T>(work: impl Future<Output = T>) -> Option<T> {
-    MET_DAMAGE.scope(Cell::new(false), async { Some(work.await).filter(|_| !MET_DAMAGE.with(Cell::get)) }).await
+    let watched = async {
+        let result = work.await;
+        if MET_DAMAGE.with(Cell::get) { None } else { Some(result) }
+    };
+    MET_DAMAGE.scope(Cell::new(false), watched).await
 }
 
 pub(super) fn fault_reporter(damaged: DamagedArchives) -> OnFault {

@@ -17,7 +17,7 @@
 //! * Each value has a checksum over table, key and value, verified on every read; redb verifies its own on opening. A redb panic
 //!   on a damaged file is caught and reported as damage.
 //!
-//! `tests/power.rs` runs this file and redb on a simulated [`Disk`], and cuts its power. One promise of redb 4.6 has no test here:
+//! `tests/power.rs` runs this file and redb on a simulated [`Disk`], and cuts its power. One promise of redb has no test here:
 //! after a disk error, the file must be reopened (`StorageError::PreviousIo`), which takes a restart.
 
 use std::panic::{AssertUnwindSafe, catch_unwind};

@@ -8,7 +8,7 @@ use std::ops::Range;
 use std::path::Path;
 
 use parking_lot::Mutex;
-use redb::{Builder, Database, DatabaseError, StorageBackend};
+use redb::{BackendError, Builder, Database, DatabaseError, StorageBackend};
 
 use super::disk::{Disk, LockedFile, PAGE_BYTES};
 
@@ -132,14 +132,14 @@ fn by_page(start: u64, len: usize) -> impl Iterator<Item = (u64, Range<usize>, R
 }
 
 impl StorageBackend for Overlay {
-    fn len(&self) -> io::Result<u64> {
+    fn len(&self) -> Result<u64, BackendError> {
         Ok(self.0.lock().len)
     }
 
-    fn read(&self, offset: u64, out: &mut [u8]) -> io::Result<()> {
+    fn read(&self, offset: u64, out: &mut [u8]) -> Result<(), BackendError> {
         let pages = self.0.lock();
         if offset.saturating_add(out.len() as u64) > pages.len {
-            return Err(ErrorKind::UnexpectedEof.into());
+            return Err(BackendError::Io(ErrorKind::UnexpectedEof.into()));
         }
         read_file(&pages.file, pages.file_len, offset, out)?;
         for (number, in_page, in_out) in by_page(offset, out.len()) {
@@ -150,7 +150,7 @@ impl StorageBackend for Overlay {
         Ok(())
     }
 
-    fn set_len(&self, len: u64) -> io::Result<()> {
+    fn set_len(&self, len: u64) -> Result<(), BackendError> {
         let mut pages = self.0.lock();
         pages.len = len;
         pages.file_len = pages.file_len.min(len);
@@ -161,11 +161,11 @@ impl StorageBackend for Overlay {
         Ok(())
     }
 
-    fn sync_data(&self) -> io::Result<()> {
+    fn sync_data(&self) -> Result<(), BackendError> {
         Ok(())
     }
 
-    fn write(&self, offset: u64, data: &[u8]) -> io::Result<()> {
+    fn write(&self, offset: u64, data: &[u8]) -> Result<(), BackendError> {
         let mut pages = self.0.lock();
         for (number, in_page, in_data) in by_page(offset, data.len()) {
             pages.page(number)?[in_page].copy_from_slice(&data[in_data]);

@@ -19,7 +19,7 @@ pub(super) async fn run(shared: Arc<Shared>, status: watch::Receiver<NodeStatus>
     let started = shared.clock.now();
     let mut tick = interval(HEARTBEAT_EVERY);
     tick.set_missed_tick_behavior(MissedTickBehavior::Delay);
-    for sequence in Heartbeat::FIRST_SEQUENCE.. {
+    for sequence in Heartbeat::FIRST_SEQUENCE..=u64::MAX {
         tick.tick().await;
         let seat = shared.seat();
         let Some(me) = seat.me else { continue };

@@ -33,6 +33,7 @@ pub(super) fn parse_all(urls: &[String]) -> Result<(Vec<ConnectionInfo>, Option<
     }
     let first = urls.first().ok_or(RedisConfigError::NoServer)?;
     // The driver takes the process's provider, and panics if a program has two and chose neither.
+    #[expect(deprecated, reason = "ring has no post-quantum key exchange; see rustls in Cargo.toml")]
     let _ = rustls::crypto::ring::default_provider().install_default(); // fails only if one is already installed
     let (url, source, roots) = match authority {
         Some((url, ca_file)) => (url, format!("the ca_file {}", ca_file.display()), read_authority(&ca_file)),

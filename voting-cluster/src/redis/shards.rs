@@ -58,7 +58,7 @@ fn shard(value: Value, uses_tls: bool) -> Result<ShardStatus, RedisError> {
         match name.as_str() {
             "slots" => {
                 let slots = sequence(value)?.iter().map(port).collect::<Result<Vec<_>, _>>()?;
-                shard.slots = slots.chunks_exact(2).map(|range| (range[0], range[1])).collect();
+                shard.slots = slots.as_chunks::<2>().0.iter().map(|&[first, last]| (first, last)).collect();
             }
             "nodes" => {
                 shard.servers = sequence(value)?.into_iter().map(|value| server(value, uses_tls)).collect::<Result<_, _>>()?

@@ -409,7 +409,7 @@ impl<Text: Deref<Target = str>> Span<Text> {
             after.filter(|after| *after >= prefix).map_or(Bound::Included((tag, prefix)), |after| Bound::Excluded((tag, after)));
         let to = if self.is_exact { Bound::Included((tag, prefix)) } else { Bound::Unbounded };
         let (table, mut found, mut bytes) = (tx.open_table(ACCOUNTS)?, Vec::new(), 0usize);
-        let mut rows = table.range::<(&str, &str)>((from, to))?;
+        let mut rows = table.range((from, to))?;
         while found.len() < self.limit
             && let Some((key, stored)) = rows.next().transpose()?
         {

@@ -16,7 +16,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use parking_lot::{Mutex, MutexGuard};
-use redb::{Builder, Database, DatabaseError, StorageBackend};
+use redb::{BackendError, Builder, Database, DatabaseError, StorageBackend};
 use voting_core::ids::ChainId;
 use voting_core::seams::{Clock, LedgerError, StoreError};
 use voting_core::testing::Draws;
@@ -204,22 +204,23 @@ struct OpenFile {
 }
 
 impl StorageBackend for OpenFile {
-    fn len(&self) -> io::Result<u64> {
+    fn len(&self) -> Result<u64, BackendError> {
         Ok(self.disk.powered()?.files[self.number].seen.len() as u64)
     }
 
-    fn read(&self, offset: u64, out: &mut [u8]) -> io::Result<()> {
+    fn read(&self, offset: u64, out: &mut [u8]) -> Result<(), BackendError> {
         let (state, start) = (self.disk.powered()?, offset as usize);
-        out.copy_from_slice(state.files[self.number].seen.get(start..start + out.len()).ok_or(io::ErrorKind::UnexpectedEof)?);
+        let stored = state.files[self.number].seen.get(start..start + out.len());
+        out.copy_from_slice(stored.ok_or(io::Error::from(io::ErrorKind::UnexpectedEof))?);
         Ok(())
     }
 
-    fn set_len(&self, len: u64) -> io::Result<()> {
+    fn set_len(&self, len: u64) -> Result<(), BackendError> {
         self.disk.step()?.files[self.number].change(Change::Resize(len as usize));
         Ok(())
     }
 
-    fn sync_data(&self) -> io::Result<()> {
+    fn sync_data(&self) -> Result<(), BackendError> {
         let mut state = self.disk.step()?;
         if state.ignored != Some(self.kind) {
             state.files[self.number].flush();
@@ -227,7 +228,7 @@ impl StorageBackend for OpenFile {
         Ok(())
     }
 
-    fn write(&self, offset: u64, data: &[u8]) -> io::Result<()> {
+    fn write(&self, offset: u64, data: &[u8]) -> Result<(), BackendError> {
         let (mut state, start) = (self.disk.step()?, offset as usize);
         let file = &mut state.files[self.number];
         if start + data.len() > file.seen.len() {
@@ -241,19 +242,20 @@ impl StorageBackend for OpenFile {
 impl LockedFile for OpenFile {
     fn read_start(&mut self, limit: u64) -> io::Result<Vec<u8>> {
         let mut bytes = vec![0; self.len()?.min(limit) as usize];
-        self.read(0, &mut bytes).map(|()| bytes)
+        self.read(0, &mut bytes)?;
+        Ok(bytes)
     }
 
     fn write_at(&mut self, start: u64, bytes: &[u8]) -> io::Result<()> {
-        self.write(start, bytes)
+        Ok(self.write(start, bytes)?)
     }
 
     fn write_zeros(&mut self, range: Range<u64>) -> io::Result<()> {
-        self.write(range.start, &vec![0; (range.end - range.start) as usize])
+        Ok(self.write(range.start, &vec![0; (range.end - range.start) as usize])?)
     }
 
     fn flush_to_disk(&mut self) -> io::Result<()> {
-        self.sync_data()
+        Ok(self.sync_data()?)
     }
 }
 

@@ -4,7 +4,9 @@ use sha2::{Digest as _, Sha256};
 
 crate::byte_id!(
     /// A SHA-256 digest with no more specific name.
-    Digest, 32, "a digest"
+    Digest,
+    32,
+    "a digest"
 );
 
 impl Digest {

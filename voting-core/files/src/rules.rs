@@ -83,7 +83,7 @@ impl RulesFile {
         let motion = contest.thresholds.is_motion();
         let mut file = Self {
             name: None,
-            method: Some(bylaws.method.map_or(contest.method.into(), MethodName::from)).filter(|_| !motion),
+            method: (!motion).then(|| bylaws.method.map_or(contest.method.into(), MethodName::from)),
             seats: (!motion).then_some(contest.seats),
             marks: (contest.max != usual.max || is_one_person).then_some(contest.max),
             points: (contest.max_score > 0).then_some(contest.max_score),

@@ -34,7 +34,9 @@ pub enum KeyError {
 
 byte_id!(
     /// A compressed Ed25519 public key, not yet validated. [`PublicKey::check`] validates it.
-    PublicKey, 32, "a public key"
+    PublicKey,
+    32,
+    "a public key"
 );
 
 impl PublicKey {

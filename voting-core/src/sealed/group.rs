@@ -46,7 +46,9 @@ impl PointError {
 
 byte_id!(
     /// A compressed Ristretto255 element, not yet validated. [`Point::decode`] validates it.
-    Point, 32, "a point"
+    Point,
+    32,
+    "a point"
 );
 
 impl Point {

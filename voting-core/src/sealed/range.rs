@@ -122,13 +122,12 @@ impl PendingProof {
         let challenge = statement.points(commitments).challenge();
         let own = challenge - self.others.iter().sum::<Exponent>();
         let m = *self.witness.value - self.witness.low;
-        let branch = |((pair, s), j): ((&[Point], &Exponent), u32)| {
+        let branch = |((&[a, b], s), j): ((&[Point; 2], &Exponent), u32)| {
             let challenge = pick(&self.others, j, m, own);
             let response = s - challenge * *self.witness.randomness;
-            let [a, b] = [0, 1].map(|at| pair.get(at).copied().unwrap_or(Point([0; 32])));
             Branch { a, b, challenge: Scalar(challenge), response: Scalar(response) }
         };
-        RangeProof { branches: commitments.chunks_exact(2).zip(self.s.iter()).zip(0..).map(branch).collect() }
+        RangeProof { branches: commitments.as_chunks::<2>().0.iter().zip(self.s.iter()).zip(0..).map(branch).collect() }
     }
 }
 

@@ -17,7 +17,9 @@ use crate::ids::byte_id;
 
 byte_id!(
     /// A value of H, 64 bytes.
-    SealedHash, 64, "a hash of sealed ballots"
+    SealedHash,
+    64,
+    "a hash of sealed ballots"
 );
 
 /// An incremental computation of H.

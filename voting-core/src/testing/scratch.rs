@@ -61,7 +61,7 @@ impl Scratch for MemoryScratch {
 
     fn put(&self, table: u32, records: &mut dyn Iterator<Item = Record>) -> io::Result<()> {
         for (key, value) in records {
-            let taken = self.room.fetch_update(Ordering::Relaxed, Ordering::Relaxed, |room| room.checked_sub(1));
+            let taken = self.room.try_update(Ordering::Relaxed, Ordering::Relaxed, |room| room.checked_sub(1));
             taken.map_err(|_| io::Error::from(io::ErrorKind::StorageFull))?;
             self.tables.lock().entry(table).or_default().insert(key, value);
         }

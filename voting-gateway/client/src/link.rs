@@ -119,7 +119,7 @@ fn checksum(seed: &[u8]) -> [u8; CHECKSUM_BYTES] {
 fn write_key(key: &SigningKey, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     let seed = key.to_seed();
     let bytes = [seed.as_slice(), &checksum(&seed)].concat();
-    for five in bytes.chunks_exact(5) {
+    for five in bytes.as_chunks::<5>().0 {
         let bits = five.iter().fold(0u64, |bits, byte| (bits << 8) | u64::from(*byte));
         for digit in 0..8 {
             write!(f, "{}", char::from(CROCKFORD[(bits >> (35 - 5 * digit)) as usize & 31]))?;
@@ -133,8 +133,9 @@ fn read_key(text: &str) -> Option<SigningKey> {
     if digits.len() != KEY_DIGITS {
         return None;
     }
-    let bytes: Vec<u8> = digits
-        .chunks_exact(8)
+    let (eights, _) = digits.as_chunks::<8>();
+    let bytes: Vec<u8> = eights
+        .iter()
         .flat_map(|eight| {
             let [_, _, _, bytes @ ..] = eight.iter().fold(0u64, |bits, digit| (bits << 5) | u64::from(*digit)).to_be_bytes();
             bytes

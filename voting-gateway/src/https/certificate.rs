@@ -34,6 +34,7 @@ impl Certificate {
         let [from, until] =
             [details.validity().not_before, details.validity().not_after].map(|time| u64::try_from(time.timestamp()).unwrap_or(0));
 
+        #[expect(deprecated, reason = "ring has no post-quantum key exchange; see rustls in Cargo.toml")]
         let key = CertifiedKey::from_der(chain.clone(), key, &rustls::crypto::ring::default_provider());
         Ok(Self {
             key: Arc::new(key.map_err(|error| format!("the key does not fit the certificate ({error})"))?),

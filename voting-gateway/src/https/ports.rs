@@ -38,6 +38,7 @@ pub(super) struct Tls(TlsAcceptor);
 
 impl Tls {
     pub(super) fn new(current: Arc<Current>) -> Result<Self, rustls::Error> {
+        #[expect(deprecated, reason = "ring has no post-quantum key exchange; see rustls in Cargo.toml")]
         let builder = ServerConfig::builder_with_provider(Arc::new(rustls::crypto::ring::default_provider()));
         let mut config = builder.with_safe_default_protocol_versions()?.with_no_client_auth().with_cert_resolver(current);
         config.alpn_protocols = vec![b"http/1.1".to_vec()];

@@ -128,6 +128,7 @@ impl MailServer {
         write("key.pem", &made.signing_key.serialize_pem());
         write("password", &format!("{PASSWORD}\n"));
         let key = PrivateKeyDer::from(PrivatePkcs8KeyDer::from(made.signing_key.serialize_der()));
+        #[expect(deprecated, reason = "ring has no post-quantum key exchange; see rustls in Cargo.toml")]
         let provider = Arc::new(tokio_rustls::rustls::crypto::ring::default_provider());
         let config = ServerConfig::builder_with_provider(provider).with_safe_default_protocol_versions().expect("versions");
         let config =

@@ -49,7 +49,9 @@ fn a_wrong_setting_is_named() {
 #[tokio::test]
 async fn a_private_certificate_needs_its_ca_file() {
     let [own, foreign] = [(); 2].map(|()| rcgen::generate_simple_self_signed(["127.0.0.1".to_owned()]).unwrap());
-    let config = rustls::ServerConfig::builder().with_no_client_auth();
+    #[expect(deprecated, reason = "ring has no post-quantum key exchange; see rustls in Cargo.toml")]
+    let builder = rustls::ServerConfig::builder_with_provider(Arc::new(rustls::crypto::ring::default_provider()));
+    let config = builder.with_safe_default_protocol_versions().unwrap().with_no_client_auth();
     let key = PrivatePkcs8KeyDer::from(own.signing_key.serialize_der()).into();
     let acceptor = tokio_rustls::TlsAcceptor::from(Arc::new(config.with_single_cert(vec![own.cert.der().clone()], key).unwrap()));
     let (mut provider, listener) = (MockProvider::start().await, TcpListener::bind("127.0.0.1:0").await.unwrap());

@@ -30,7 +30,7 @@ impl Gate {
     }
 
     async fn pass(&self) {
-        let passes = self.passes.fetch_update(Ordering::SeqCst, Ordering::SeqCst, |left| left.checked_sub(1)).is_ok();
+        let passes = self.passes.try_update(Ordering::SeqCst, Ordering::SeqCst, |left| left.checked_sub(1)).is_ok();
         if !passes && !self.is_reached.swap(true, Ordering::SeqCst) {
             self.reached.notify_one();
             self.opened.notified().await;

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { SelectExpression, StringLiteral, TextElement, VariableReference } from '@fluent/syntax';
-import { fluentFiles, patternsIn } from '../src/i18n/ftl.mjs';
+import { fluentFiles, patternsIn } from '../src/i18n/ftl.ts';
 
 /** @import { Pattern } from '@fluent/syntax' */
 

@@ -275,7 +275,7 @@ fn note_remedies(handle: &Election, purpose: Purpose, out: &Output) {
 /// Keeps the progress bar up to date.
 async fn follow(handle: &Election, number: u32, bar: &ProgressBar) -> Infallible {
     if bar.is_hidden() {
-        return std::future::pending().await;
+        std::future::pending::<()>().await;
     }
     loop {
         tokio::time::sleep(PROGRESS_INTERVAL).await;

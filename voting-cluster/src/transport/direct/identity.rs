@@ -150,6 +150,7 @@ pub(super) struct Identity {
 
 impl Identity {
     pub(super) fn new(key: &SigningKey, peers: impl IntoIterator<Item = (NodeName, PublicKey)>) -> Result<Self, Error> {
+        #[expect(deprecated, reason = "ring has no post-quantum key exchange; see rustls in Cargo.toml")]
         let provider = Arc::new(rustls::crypto::ring::default_provider());
         let pkcs8 = [&PKCS8[..], &key.to_seed()].concat();
         let signing = rustls::crypto::ring::sign::any_eddsa_type(&PrivatePkcs8KeyDer::from(pkcs8))?;

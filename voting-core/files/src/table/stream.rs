@@ -7,7 +7,7 @@ use csv::{ErrorKind, StringRecord};
 
 use super::TableError;
 
-pub(super) const SEPARATORS: [u8; 3] = [b'\t', b';', b','];
+pub(super) const SEPARATORS: [u8; 3] = *b"\t;,";
 /// Number of rows examined to detect the separator.
 const SAMPLE_ROWS: usize = 50;
 /// A sentinel row appended to the text. An unclosed quote absorbs it into a cell.

@@ -282,7 +282,7 @@ proptest! {
     #[test]
     fn what_a_csv_writer_wrote_is_read_again(cells in proptest::collection::vec(proptest::collection::vec(cell(), 3), 2..8), separator in 0usize..3) {
         // A first row of plain words, like headings, reveals the separator.
-        let separator = [b',', b';', b'\t'][separator];
+        let separator = b",;\t"[separator];
         let mut writer = csv::WriterBuilder::new().delimiter(separator).quote_style(csv::QuoteStyle::Always).from_writer(Vec::new());
         writer.write_record(["one", "two", "three"]).unwrap();
         cells.iter().for_each(|row| writer.write_record(row).unwrap());

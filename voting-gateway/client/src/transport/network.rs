@@ -99,6 +99,7 @@ pub fn parse_url(text: &str) -> Result<Url, AddressError> {
 /// its own gateway.
 #[cfg(feature = "tls")]
 pub fn with_tls(builder: reqwest::ClientBuilder, url: &Url) -> reqwest::ClientBuilder {
+    #[expect(deprecated, reason = "ring has no post-quantum key exchange; see rustls in Cargo.toml")]
     let _ = rustls::crypto::ring::default_provider().install_default(); // fails only if one is already installed
     if url.scheme() == "https" { builder } else { builder.tls_certs_only([]) }
 }

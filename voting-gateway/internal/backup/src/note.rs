@@ -59,7 +59,7 @@ pub(super) async fn erase_again(
     for state in scribe.states() {
         for election in erased.iter().filter(|id| state.erased_at(**id).is_none()).filter_map(|id| state.election(*id)) {
             // A counted vote cannot be cancelled, and then neither can its meeting.
-            let whole = Some(election).filter(|_| state.votes_of(election).all(|vote| vote.phase() != Phase::Tallied));
+            let whole = state.votes_of(election).all(|vote| vote.phase() != Phase::Tallied).then_some(election);
             unfinished.extend(state.votes_of(election).chain(whole).filter(|it| it.phase().can_cancel()).cloned());
             let title = election.definition().title.clone();
             let acts = recorder(identity, at).acts_for(state, election.id(), &Record::Erased);

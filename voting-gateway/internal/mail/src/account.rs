@@ -104,6 +104,7 @@ impl Endpoint {
 
     pub(super) fn tls_config(&self) -> Result<ClientConfig, SmtpSettingsError> {
         let roots: Result<Vec<_>, _> = CertificateDer::pem_slice_iter(self.roots.as_deref().unwrap_or_default()).collect();
+        #[expect(deprecated, reason = "ring has no post-quantum key exchange; see rustls in Cargo.toml")]
         let (roots, provider) = (roots.map_err(|error| self.unusable(error))?, Arc::new(crypto::ring::default_provider()));
         let verifier = rustls_platform_verifier::Verifier::new_with_extra_roots(roots, Arc::clone(&provider));
         let verifier = Arc::new(verifier.map_err(|error| self.unusable(error))?);

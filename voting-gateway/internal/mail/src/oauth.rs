@@ -119,6 +119,7 @@ impl Application {
     }
 
     fn http(&self) -> reqwest::Result<reqwest::Client> {
+        #[expect(deprecated, reason = "ring has no post-quantum key exchange; see rustls in Cargo.toml")]
         let _ = rustls::crypto::ring::default_provider().install_default(); // fails only if one is already installed
         let builder = reqwest::Client::builder().timeout(PROVIDER_TIMEOUT).redirect(Policy::none());
         // Plain HTTP must also work on a machine without root certificates.

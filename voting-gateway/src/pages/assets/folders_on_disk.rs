@@ -5,6 +5,7 @@
 use std::fs;
 use std::path::Path;
 
+use rust_embed as _; // other builds embed the folders with it
 use tracing::error;
 use walkdir::WalkDir;
 

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Expression, Pattern, Placeable, SelectExpression } from '@fluent/syntax';
-import { fluentFiles, patternsIn } from './ftl.mjs';
+import { fluentFiles, patternsIn } from './ftl.ts';
 
 const PLURAL_FORMS = ['zero', 'one', 'two', 'few', 'many', 'other'];
 

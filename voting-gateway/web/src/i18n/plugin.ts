@@ -11,7 +11,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { Plugin } from 'vite';
 import { languageName, type Messages, readMessages } from './fluent.ts';
-import { fluentFiles } from './ftl.mjs';
+import { fluentFiles } from './ftl.ts';
 
 const MODULE = 'virtual:texts';
 const ENGLISH = 'en';

@@ -42,6 +42,7 @@ impl Bucket {
         address: BucketAddress<'_>,
         own: &str,
     ) -> Result<Self, String> {
+        #[expect(deprecated, reason = "ring has no post-quantum key exchange; see rustls in Cargo.toml")]
         let _ = rustls::crypto::ring::default_provider().install_default(); // fails only if one is already installed
         // Without credentials of its own, the library would ask a cloud's metadata service for some.
         let (id, secret) = credentials(settings, secret)?;

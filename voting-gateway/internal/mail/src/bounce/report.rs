@@ -5,8 +5,7 @@
 
 use std::sync::LazyLock;
 
-use mail_parser::decoders::html::html_to_text;
-use mail_parser::{Message, MessageParser, MessagePart, MimeHeaders as _, PartType};
+use mail_parser::{Message, MessageParser, MessagePart, PartKind, html_to_text};
 use regex::Regex;
 
 use super::prose::Prose;
@@ -62,7 +61,7 @@ impl Report {
     pub fn read(message: &[u8]) -> Self {
         let bytes = message.get(..MAX_BYTES).unwrap_or(message);
         let Some(message) = MessageParser::default().parse(bytes) else { return Self::default() };
-        if message.parts.iter().any(|part| is_receipt_or_complaint(&subtype(part))) {
+        if own_parts(&message).any(|part| is_receipt_or_complaint(&subtype(part))) {
             return Self::default();
         }
         let failures = failures(&message);
@@ -81,12 +80,21 @@ fn is_receipt_or_complaint(kind: &str) -> bool {
     kind == "feedback-report" || kind.ends_with("disposition-notification")
 }
 
-fn subtype(part: &MessagePart<'_>) -> String {
+/// Leaves out the parts of an attached mail, which may itself be a report.
+fn own_parts<'m>(message: &'m Message<'_>) -> impl Iterator<Item = MessagePart<'m>> {
+    message.root().parts()
+}
+
+fn raw_header<'m>(message: &'m Message<'_>, name: &str) -> Option<&'m str> {
+    str::from_utf8(message.headers().get(name)?.raw_value()).ok()
+}
+
+fn subtype(part: MessagePart<'_>) -> String {
     part.content_type().and_then(|kind| kind.subtype()).unwrap_or_default().to_ascii_lowercase()
 }
 
 fn is_from_a_server(message: &Message<'_>) -> bool {
-    let header = |name: &str| message.header_raw(name.to_owned()).map(|value| value.trim().to_ascii_lowercase());
+    let header = |name: &str| raw_header(message, name).map(|value| value.trim().to_ascii_lowercase());
     let subject = message.subject().unwrap_or_default();
     if header("Content-Type").is_some_and(|kind| kind.contains("delivery-status")) || header("X-Failed-Recipients").is_some() {
         return true;
@@ -104,8 +112,8 @@ fn is_from_a_server(message: &Message<'_>) -> bool {
 fn failures(message: &Message<'_>) -> Vec<Failure> {
     let text = explanation(message);
     let prose = Prose::of(&text);
-    let parts = message.parts.iter().filter(|part| subtype(part).ends_with("delivery-status"));
-    let mut statuses: Vec<_> = parts.flat_map(|part| statuses(&String::from_utf8_lossy(part.contents()))).collect();
+    let parts = own_parts(message).filter(|part| subtype(*part).ends_with("delivery-status"));
+    let mut statuses: Vec<_> = parts.flat_map(|part| statuses(&String::from_utf8_lossy(&part.decoded()))).collect();
     if statuses.is_empty() {
         if !is_from_a_server(message) {
             return Vec::new();
@@ -116,7 +124,7 @@ fn failures(message: &Message<'_>) -> Vec<Failure> {
     if statuses.is_empty() {
         let is_failure = prose.is_failure(message.subject().unwrap_or_default());
         let named =
-            message.header_raw("X-Failed-Recipients").map_or_else(|| prose.addresses(), |named| Prose::of(named).addresses());
+            raw_header(message, "X-Failed-Recipients").map_or_else(|| prose.addresses(), |named| Prose::of(named).addresses());
         return is_failure.then(|| Failure::new(named, &prose.reason())).into_iter().collect();
     }
     let failure = |status: Status| {
@@ -138,23 +146,23 @@ impl Failure {
 
 /// Returns the text that is meant for people.
 fn explanation(message: &Message<'_>) -> String {
-    let plain = |part: &MessagePart<'_>| match &part.body {
-        PartType::Text(text) if !subtype(part).contains("headers") => Some(text.to_string()),
+    let plain = |part: MessagePart<'_>| match part.kind() {
+        PartKind::Text if !subtype(part).contains("headers") => part.text().map(String::from),
         _ => None,
     };
-    let texts: Vec<_> = message.parts.iter().filter_map(plain).filter(|text| !text.trim().is_empty()).collect();
+    let texts: Vec<_> = own_parts(message).filter_map(plain).filter(|text| !text.trim().is_empty()).collect();
     if !texts.is_empty() {
         return texts.join("\n\n");
     }
     let body = || {
-        let start = message.parts.first().map_or(0, |root| root.offset_body as usize);
-        String::from_utf8_lossy(message.raw_message.get(start..).unwrap_or_default()).into_owned()
+        let start = message.root_part().offset_body() as usize;
+        String::from_utf8_lossy(message.raw().get(start..).unwrap_or_default()).into_owned()
     };
-    message.parts.iter().find_map(html).unwrap_or_else(body)
+    own_parts(message).find_map(html).unwrap_or_else(body)
 }
 
-fn html(part: &MessagePart<'_>) -> Option<String> {
-    if let PartType::Html(html) = &part.body { Some(html_to_text(html)) } else { None }
+fn html(part: MessagePart<'_>) -> Option<String> {
+    if let PartKind::Html = part.kind() { Some(html_to_text(&part.text()?)) } else { None }
 }
 
 /// The fields about one recipient (RFC 3464, 2.3).
@@ -244,12 +252,12 @@ fn ids(message: &Message<'_>, bytes: &[u8]) -> Vec<String> {
     };
     let mut ids = Vec::new();
     for name in ["In-Reply-To", "References"] {
-        ids.extend(found(&ID, message.header_raw(name).unwrap_or_default()).pop());
+        ids.extend(found(&ID, raw_header(message, name).unwrap_or_default()).pop());
     }
     ids.extend(found(&QUOTED_ID, &String::from_utf8_lossy(bytes)));
     // The returned mail may be encoded.
-    for part in &message.parts {
-        ids.extend(found(&QUOTED_ID, &html(part).unwrap_or_else(|| String::from_utf8_lossy(part.contents()).into_owned())));
+    for part in own_parts(message) {
+        ids.extend(found(&QUOTED_ID, &html(part).unwrap_or_else(|| String::from_utf8_lossy(&part.decoded()).into_owned())));
     }
     let mut distinct = Vec::new();
     for id in ids {

@@ -650,7 +650,7 @@ impl Sender {
 
     async fn letter(&self, round: &Round, election: &ElectionState, voter: &Voter, kind: Kind) -> Result<Letter, StoreError> {
         let mailing = &round.mailing;
-        let words = Some(&mailing.words).filter(|_| kind == mailing.kind);
+        let words = (kind == mailing.kind).then_some(&mailing.words);
         let letter = match kind {
             Kind::Nominations => {
                 self.mail.call_letter((election, &round.secret), voter, &mailing.words, mailing.language, false).await?

@@ -24,7 +24,7 @@ impl Meetings {
     pub async fn warning_before(&self, meeting: &ElectionState, planned: Planned<'_>) -> Result<SecrecyWarning, Problem> {
         let (charter, vote) = match planned {
             // Those who have voted early on an amended motion will not be entitled.
-            Planned::Vote(vote) => (vote.charter(), Some(vote.id()).filter(|_| !self.is_superseded(meeting, vote))),
+            Planned::Vote(vote) => (vote.charter(), (!self.is_superseded(meeting, vote)).then_some(vote.id())),
             Planned::Motion { audience, question } => (motion(meeting, audience, question)?, None),
         };
         let (id, state) = (meeting.id(), self.ledgers.chains().of(meeting.id()).replica.state());

@@ -1,6 +1,5 @@
 use tokio::io::{AsyncBufReadExt as _, AsyncReadExt as _, AsyncWriteExt as _, BufReader};
 use tokio::net::TcpListener;
-use voting_core::codec::Canonical as _;
 use voting_core::testing::TestChain;
 
 use super::*;

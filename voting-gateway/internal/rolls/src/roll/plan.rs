@@ -98,8 +98,8 @@ impl Rolls {
         // Somebody who is on the roll under another label is no duplicate if that label is about to be removed.
         let nobody = Directory::default();
         let staying = if unlisted == Unlisted::Removed { &nobody } else { &*directory };
-        let mut difference =
-            self.compare_list(id, list, Some(staying).filter(|_| !directory.people().is_empty()), progress).await?;
+        let staying = if directory.people().is_empty() { None } else { Some(staying) };
+        let mut difference = self.compare_list(id, list, staying, progress).await?;
         difference.unlisted = others.len() as u64;
         if unlisted == Unlisted::Removed {
             let removal = self.plan_removal(election, &others, &Progress::default()).await?;

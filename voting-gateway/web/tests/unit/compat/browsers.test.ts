@@ -46,6 +46,7 @@ describe('the check', () => {
     ['new window.WeakRef(a)', 'WeakRef'],
     ['crypto.randomUUID()', 'randomUUID'],
     ['Object.groupBy(a, b)', 'groupBy'],
+    ['BigInt.sqrt(a)', 'BigInt.sqrt'],
     ['Promise.withResolvers()', 'withResolvers'],
     ['a.toSpliced(1)', 'toSpliced'],
     ['a.union(b)', 'union'],

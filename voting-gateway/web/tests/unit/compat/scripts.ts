@@ -44,7 +44,7 @@ for (const owner of [
 ]) {
   // Static members are found by their owner's name, and a stack by its constructor.
   if (
-    /\.(\w*DisposableStack|Atomics|Error|FinalizationRegistry|Intl|JSON|Math|Object|Promise|Reflect|Symbol|Temporal)$/.test(owner)
+    /\.(\w*DisposableStack|Atomics|BigInt|Error|FinalizationRegistry|Intl|JSON|Math|Object|Promise|Reflect|Symbol|Temporal)$/.test(owner)
   )
     continue;
   for (const name of childrenOf(owner)) METHODS.set(name, [...(METHODS.get(name) ?? []), `${owner}.${name}`]);

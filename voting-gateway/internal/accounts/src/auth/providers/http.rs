@@ -30,6 +30,7 @@ pub(super) fn is_secure(url: &Url) -> bool {
 
 impl Http {
     pub(super) fn new(issuer: &Url, roots: Vec<Certificate>) -> Result<Self, String> {
+        #[expect(deprecated, reason = "ring has no post-quantum key exchange; see rustls in Cargo.toml")]
         let _ = rustls::crypto::ring::default_provider().install_default(); // fails only if one is already installed
         let builder = Client::builder().timeout(PROVIDER_TIMEOUT).redirect(Policy::none());
         let builder = builder.user_agent(concat!("voting/", env!("CARGO_PKG_VERSION")));

@@ -43,9 +43,9 @@ fn read_tag(tiff: &[u8]) -> Option<u16> {
     let short = |bytes: &[u8]| Some(if is_big_endian { u16::from_be_bytes } else { u16::from_le_bytes }(*bytes.first_chunk()?));
     let offset = if is_big_endian { u32::from_be_bytes } else { u32::from_le_bytes }(*tiff.get(4..)?.first_chunk()?);
     let directory = tiff.get(offset as usize..)?;
-    let mut entries = directory.get(2..)?.chunks_exact(ENTRY_BYTES).take(short(directory)?.into());
+    let mut entries = directory.get(2..)?.as_chunks::<ENTRY_BYTES>().0.iter().take(short(directory)?.into());
     // After the tag come the type and the count, and then a value that fits in four bytes.
-    short(entries.find(|entry| short(entry) == Some(TAG))?.get(8..)?)
+    short(entries.find(|entry| short(entry.as_slice()) == Some(TAG))?.get(8..)?)
 }
 
 #[cfg(test)]
