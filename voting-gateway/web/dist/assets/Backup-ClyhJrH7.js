@@ -1,1 +1,0 @@
-import{Tn as e,in as t,pt as n}from"./application-D1-7JO6G.js";import"./index-CVj48KEF.js";/* empty css              */import{t as r}from"./BackupSetup-CNzysce1.js";var i=e();function a(){let e=t();return(0,i.jsx)(n,{title:e(`start.steps.backup.name`),lead:e(`start.steps.backup.lead`),children:(0,i.jsx)(r,{})})}export{a as default};

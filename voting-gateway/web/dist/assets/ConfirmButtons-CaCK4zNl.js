@@ -1,1 +1,0 @@
-import{Tn as e,qt as t}from"./application-D1-7JO6G.js";var n=e();function r({confirm:e,back:r,mutation:i,onBack:a}){return(0,n.jsxs)(n.Fragment,{children:[(0,n.jsx)(t,{variant:`primary`,busy:i.isPending,onClick:()=>i.mutate(),children:e}),(0,n.jsx)(t,{onClick:a,children:r})]})}export{r as t};

@@ -1,1 +1,0 @@
-import{Tn as e,in as t}from"./application-D1-7JO6G.js";var n=e();function r({name:e}){let r=t(`sealed`);return(0,n.jsx)(`p`,{className:`stub-verified small`,children:r(`confirmed`,{name:e})})}export{r as default};

@@ -1,1 +1,0 @@
-import{Tn as e,in as t}from"./application-D1-7JO6G.js";var n=e();function r({name:e}){let r=t(`signIn`),i=/^https:\/\/\S+$/.test(e)?e:/^[^\s@:]+@[^\s@]+$/.test(e)?`mailto:${e}`:void 0;return(0,n.jsxs)(`p`,{children:[r(`contact`),` `,i?(0,n.jsx)(`a`,{href:i,children:e}):(0,n.jsx)(`strong`,{children:e})]})}export{r as t};

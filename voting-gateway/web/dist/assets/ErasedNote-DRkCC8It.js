@@ -1,1 +1,0 @@
-import{Tn as e,in as t,jt as n,ot as r}from"./application-D1-7JO6G.js";var i=e();function a({at:e}){let a=t(`erased`);return(0,i.jsx)(`p`,{className:`muted`,children:a(`note`,{at:n(e,r())})})}export{a as default};

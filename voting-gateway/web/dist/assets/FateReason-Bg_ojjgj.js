@@ -1,1 +1,0 @@
-import{Gt as e,Tn as t,in as n}from"./application-D1-7JO6G.js";var r=t();function i({fate:t,isOwn:i}){let a=n(`fate`),o=a.has(`${t}.title`)?t:`other`,s=i&&(o===`replaced-elsewhere`||o===`left-sealed`)?`own.${o}`:o;return(0,r.jsx)(e,{tone:`warning`,title:a(`${s}.title`),urgent:!0,children:(0,r.jsx)(`p`,{children:a(`${s}.body`)})})}export{i as default};

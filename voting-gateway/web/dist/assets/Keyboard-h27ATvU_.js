@@ -1,1 +1,0 @@
-import{Tn as e,in as t,pt as n}from"./application-D1-7JO6G.js";import r from"./ShortcutTable-BDe7-lFl.js";var i=e();function a(){let e=t(`keyboard`);return(0,i.jsx)(n,{title:e(`title`),lead:e(`lead`),narrow:!0,children:(0,i.jsx)(r,{})})}export{a as default};

@@ -1,1 +1,0 @@
-import{Gt as e,Tn as t,in as n}from"./application-D1-7JO6G.js";var r=t();function i({step:t}){let i=n(`restore.step`);return(0,r.jsx)(e,{tone:`warning`,title:i(`${t}Title`),urgent:!0,children:(0,r.jsx)(`p`,{children:i(t)})})}export{i as default};

@@ -1,1 +1,0 @@
-import{t as e}from"./MissingNotice-CPtBRBdM.js";import{Tn as t}from"./application-D1-7JO6G.js";var n=t();function r({missing:t,isReplaced:r,election:i,showsReplaced:a=!1}){return t.filter(e=>a||!e.restore||!r(e)).map(t=>(0,n.jsx)(e,{ballot:t,election:i,isReplaced:r(t)},t.receipt.proof))}export{r as default};

@@ -1,1 +1,0 @@
-import{Tn as e,in as t,pt as n,qt as r}from"./application-D1-7JO6G.js";import{t as i}from"./MissingNotice-CPtBRBdM.js";var a=e();function o({ballot:e,onAgain:o}){let s=t();return(0,a.jsxs)(n,{title:s(`receipt.lostTitle`),mark:`danger`,narrow:!0,children:[(0,a.jsx)(i,{ballot:e}),(0,a.jsx)(`div`,{children:(0,a.jsx)(r,{onClick:o,children:s(`check.again`)})})]})}export{o as default};

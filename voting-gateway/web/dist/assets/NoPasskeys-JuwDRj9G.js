@@ -1,1 +1,0 @@
-import{Tn as e,in as t}from"./application-D1-7JO6G.js";var n=e();function r({methods:{passkey_origin:e}}){let r=t(`signIn`),i=e===void 0?r(`problems.no_passkeys`):e===location.origin?r(`passkeysUnsupported`):r(`passkeysElsewhere`,{origin:e});return(0,n.jsx)(`p`,{className:`muted`,children:i})}export{r as t};

@@ -1,1 +1,0 @@
-import{Gt as e,Tn as t,in as n}from"./application-D1-7JO6G.js";var r=t();function i({of:t}){let i=n(`access.noStorage`);return(0,r.jsx)(`div`,{className:`no-print`,children:(0,r.jsx)(e,{tone:`warning`,title:i(`${t}.title`),children:(0,r.jsx)(`p`,{children:i(`${t}.body`)})})})}export{i as default};

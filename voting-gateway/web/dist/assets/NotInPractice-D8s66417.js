@@ -1,1 +1,0 @@
-import{Tn as e,in as t,pt as n}from"./application-D1-7JO6G.js";import{r}from"./place-g0m2jTgz.js";var i=e();function a(){let e=t(`desk.practice`);return(0,i.jsx)(n,{title:e(`nothingNew.title`),lead:e(`nothingNew.lead`),narrow:!0,children:(0,i.jsx)(`p`,{children:(0,i.jsx)(`a`,{href:`${r}/`,children:e(`toRealSite`)})})})}export{a as default};

@@ -1,1 +1,0 @@
-import{helper_r as e}from"./index-CVj48KEF.js";import{En as t}from"./application-D1-7JO6G.js";var n=e(t(),1),r=(0,n.createContext)(null);function i(){let e=(0,n.useContext)(r);return(0,n.useLayoutEffect)(()=>(e?.(1),()=>e?.(-1)),[e]),null}export{r as n,i as t};

@@ -1,1 +1,0 @@
-import{Tn as e,Wt as t,in as n,pn as r}from"./application-D1-7JO6G.js";var i=e();function a(){let e=n(`receipt`),{data:a,isPending:o}=r(t);return o?null:(0,i.jsx)(`p`,{children:e(a?.single_server?`oneOperator`:`someOperators`)})}export{a as t};

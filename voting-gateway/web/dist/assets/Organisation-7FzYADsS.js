@@ -1,1 +1,0 @@
-import{Tn as e,in as t,pt as n}from"./application-D1-7JO6G.js";import{t as r}from"./OrganisationForm-DHB4KPVC.js";var i=e();function a(){let e=t();return(0,i.jsx)(n,{title:e(`organisation.title`),lead:e(`organisation.lead`),narrow:!0,children:(0,i.jsx)(r,{})})}export{a as default};

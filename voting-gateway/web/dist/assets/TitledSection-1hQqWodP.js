@@ -1,1 +1,0 @@
-import{Tn as e}from"./application-D1-7JO6G.js";var t=e();function n({id:e,title:n,className:r=`stack`,children:i}){return(0,t.jsxs)(`section`,{className:r,"aria-labelledby":e,children:[(0,t.jsx)(`h2`,{id:e,className:`h3`,children:n}),i]})}export{n as t};

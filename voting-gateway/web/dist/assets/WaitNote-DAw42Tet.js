@@ -1,1 +1,0 @@
-import{Gt as e,Tn as t,in as n}from"./application-D1-7JO6G.js";var r=t();function i({awaited:t}){let i=n(`paper.wait`);return(0,r.jsx)(e,{title:i(`title`),children:(0,r.jsx)(`p`,{role:`status`,children:i(t)})})}export{i as default};

@@ -1,1 +1,0 @@
-import{Gt as e,Tn as t,in as n}from"./application-D1-7JO6G.js";import{$ as r}from"./ballot-CammAgDH.js";var i=t();function a({threshold:t,trustees:a}){let o=n(`election.secrecy`);return r({sealing:{threshold:t,trustees:a}})?(0,i.jsx)(e,{tone:`warning`,children:(0,i.jsx)(`p`,{children:o(`weak`)})}):null}export{a as t};

@@ -1,1 +1,0 @@
-import{i as e}from"./sealTest-BuawDdAD.js";var t=e=>e.replace(/(#|$)/,`/check$1`);function n(n,r){let[i,a]=t(n).split(`#`);return`${i}#${e(r)}${a?`&${a}`:``}`}var r=e=>/[#&]pass=([\w-]+)/.exec(e)?.[1];export{n,r,t};

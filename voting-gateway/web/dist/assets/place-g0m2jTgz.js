@@ -1,1 +1,0 @@
-import{Z as e}from"./index-CVj48KEF.js";var t=e.replace(/\/practice\/[0-9a-f]{32}$/,``),n=t!==e,r=`/app/practice`;export{r as n,t as r,n as t};

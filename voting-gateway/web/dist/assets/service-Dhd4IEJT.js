@@ -1,1 +1,0 @@
-import{D as e,G as t,tt as n}from"./index-CVj48KEF.js";var r=n({queryKey:[`mail-setup`],queryFn:()=>t(e.GET(`/mail/setup`))}),i=n=>t(e.PUT(`/mail/setup`,{body:n})),a=()=>t(e.DELETE(`/mail/setup`)),o=()=>t(e.POST(`/mail/setup/consent`)),s=n=>t(e.PUT(`/mail/setup/consent`,{body:n})),c=()=>t(e.POST(`/mail/test`,{body:{}}));export{c as a,i,s as n,r as o,a as r,o as t};

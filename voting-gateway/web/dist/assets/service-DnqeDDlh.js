@@ -1,1 +1,0 @@
-import{D as e,G as t,tt as n}from"./index-CVj48KEF.js";var r=n({queryKey:[`copy-setup`],queryFn:()=>t(e.GET(`/network/copy/setup`))}),i=n=>t(e.PUT(`/network/copy/setup`,{body:n})),a=()=>t(e.DELETE(`/network/copy/setup`));export{a as n,i as r,r as t};

@@ -1,1 +1,0 @@
-import{s as e}from"./lists-DN-TD0qo.js";import{D as t,G as n}from"./index-CVj48KEF.js";var r=e=>({params:{path:{id:e}}}),i=(e,i)=>n(t.POST(`/elections/{id}/corrections`,{...r(e),body:i})),a=(e,i)=>n(t.POST(`/elections/{id}/replacement`,{...r(e),body:i})),o=e((e,i,a)=>n(t.POST(`/elections/{id}/mailings/news`,{...r(i),headers:e,body:{tells:a}})));export{a as n,o as r,i as t};

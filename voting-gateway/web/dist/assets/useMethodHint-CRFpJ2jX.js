@@ -1,1 +1,0 @@
-import{o as e}from"./settings-Bmd3aXAt.js";import{dt as t}from"./ballot-CammAgDH.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};
