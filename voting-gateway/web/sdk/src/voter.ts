@@ -85,7 +85,7 @@ export class Voter {
     run.subscribe(onChange);
     signal.addEventListener('abort', onChange);
     try {
-      for (run.dispatch(first); ; ) {
+      for (run.dispatch(first); ;) {
         const state = run.current();
         const receipt = outcomeOf(state);
         if (receipt) return receipt;

@@ -73,7 +73,7 @@ export function intoSheets(questions: QuestionHeights[], room: number): Part[][]
       put('pieces', [at, at + 1], height);
     });
     keepTogether(list(0, options.length));
-    for (let from = 0; from < options.length; ) {
+    for (let from = 0; from < options.length;) {
       if (from > 0 || !fits(list(from, from + 1))) turn();
       let to = from + 1;
       while (to < options.length && fits(list(from, to + 1))) to += 1;

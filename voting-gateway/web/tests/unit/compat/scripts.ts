@@ -36,17 +36,17 @@ const OPTIONS = new Map(
   }),
 );
 
+/** Static members are found by their owner's name, and a stack by its constructor. */
+const FOUND_BY_OWNER =
+  /\.(\w*DisposableStack|Atomics|BigInt|Error|FinalizationRegistry|Intl|JSON|Math|Object|Promise|Reflect|Symbol|Temporal)$/;
+
 /** The features that a method's name may stand for. */
 const METHODS = new Map<string, string[]>();
 for (const owner of [
   ...childrenOf(BUILTINS).map((name) => `${BUILTINS}.${name}`),
   ...childrenOf('api').flatMap((name) => (COMMON.test(name) ? `api.${name}` : [])),
 ]) {
-  // Static members are found by their owner's name, and a stack by its constructor.
-  if (
-    /\.(\w*DisposableStack|Atomics|BigInt|Error|FinalizationRegistry|Intl|JSON|Math|Object|Promise|Reflect|Symbol|Temporal)$/.test(owner)
-  )
-    continue;
+  if (FOUND_BY_OWNER.test(owner)) continue;
   for (const name of childrenOf(owner)) METHODS.set(name, [...(METHODS.get(name) ?? []), `${owner}.${name}`]);
 }
 
