@@ -28,6 +28,14 @@ pub(super) fn with_options(advice: &Advice) -> String {
         Advice::NameCandidatesOrRearrange => {
             "give a file in which each column has a candidate or a rank, or list the candidates with --candidates".into()
         }
+        Advice::NameCandidatesOrRankColumns(column) => {
+            format!(
+                "if `{column}` has the candidates, list them with --candidates; otherwise say where the votes are with --rank-columns"
+            )
+        }
+        Advice::SplitOrNameCandidates => {
+            "give each rank a column of its own or, if it is one name, list the candidates with --candidates".into()
+        }
         Advice::MergeNames => "if they are the same person, list the candidates with --candidates".into(),
         Advice::NameCandidateColumns => "say which columns have candidates with --candidate-columns".into(),
         Advice::NameRankColumns => "say where the votes are with --rank-columns".into(),

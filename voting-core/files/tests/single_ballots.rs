@@ -659,10 +659,17 @@ fn choices_that_hardly_repeat_are_not_taken_for_voters() {
 fn the_advice_on_names_that_may_be_voters_keeps_the_order_within_a_cell() {
     let rules = "method = 'instant-runoff'";
     let text = "Board,Language|Ada;Bob;Cyd;Dan,en|Ada;Eve;Fay;Gus,en|Bob;Ada;Hal;Ian;Jo,en";
-    assert_eq!(advice(rules, &text.replace('|', "\n")), "list the candidates");
+    assert_has(&advice(rules, &text.replace('|', "\n")), "if `Board` has the candidates, list them");
     let candidates = names(&["Ada", "Bob", "Cyd", "Dan", "Eve", "Fay", "Gus", "Hal", "Ian", "Jo"]);
     let listed = ReadOptions { candidates, ..ReadOptions::default() };
     assert_eq!(outcome(counter(rules), text, &listed).unwrap().0, "Ada");
+}
+
+#[test]
+fn a_comma_in_a_voters_name_does_not_hide_the_column_of_votes() {
+    let text = r#"Company,Preferred date|"Acme, Inc.",Monday|Bolt,Tuesday|Corex,Tuesday"#;
+    assert_has(&advice("", &text.replace('|', "\n")), "otherwise name the columns that have the votes");
+    assert_eq!(outcome(counter(""), text, &in_columns(&["Preferred date"])).unwrap().0, "Tuesday");
 }
 
 #[test]

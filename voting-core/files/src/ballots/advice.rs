@@ -33,6 +33,10 @@ pub enum Advice {
     NameCandidatesOrCorrect,
     /// List the candidates, or give a file with a candidate or a rank in each column.
     NameCandidatesOrRearrange,
+    /// List the candidates if this column has them, or else name the columns of ranks.
+    NameCandidatesOrRankColumns(String),
+    /// Split a ranking into columns, or list the candidates if it is one name.
+    SplitOrNameCandidates,
     /// List the candidates, if two similar names mean one person.
     MergeNames,
     /// Name the columns of candidates.
@@ -88,6 +92,12 @@ impl fmt::Display for Advice {
             Self::NameCandidatesOrCorrect => f.write_str("list the candidates, or correct the file"),
             Self::NameCandidatesOrRearrange => {
                 f.write_str("give a file in which each column has a candidate or a rank, or list the candidates")
+            }
+            Self::NameCandidatesOrRankColumns(column) => {
+                write!(f, "if `{column}` has the candidates, list them; otherwise name the columns that have the votes")
+            }
+            Self::SplitOrNameCandidates => {
+                f.write_str("give each rank a column of its own or, if it is one name, list the candidates")
             }
             Self::MergeNames => f.write_str("if they are one, list the candidates"),
             Self::NameCandidateColumns => f.write_str("name the columns that have candidates"),

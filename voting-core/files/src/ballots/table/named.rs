@@ -90,8 +90,7 @@ impl<'a> CellIndex<'a> {
                     let is_unsplit = !is_whole && parts == [text];
                     if is_unsplit && lists.is_ranking(text, is_ranked) {
                         let what = format!("`{}` looks like a whole ranking", clip(text));
-                        let next = "give each rank a column of its own or, if it is one name, list the candidates";
-                        return Err(ReadError::ambiguous(Setting::Candidates, what, next).at(line));
+                        return Err(ReadError::ambiguous(Setting::Candidates, what, Advice::SplitOrNameCandidates).at(line));
                     }
                     if is_unsplit && options.candidates.is_empty() && lists.may_be_list(text, &alone) {
                         let what = format!("`{}` could be one name or several", clip(text));

@@ -49,7 +49,8 @@ impl Table<'_> {
         );
         // In a column of ranks, the names of one cell would share a rank.
         if matches!(layout, Layout::OneCell(_)) && self.filled(names).any(|cell| cell.contains(BETWEEN_CHOICES)) {
-            return Err(ReadError::ambiguous(Setting::Candidates, what, Advice::NameCandidates).at(self.head.line));
+            let advice = Advice::NameCandidatesOrRankColumns(clip(self.name(names)));
+            return Err(ReadError::ambiguous(Setting::Candidates, what, advice).at(self.head.line));
         }
         Err(ReadError::ambiguous(Setting::RankColumns, what, Advice::NameRankColumns)
             .with_choices(&self.head.names)
