@@ -1,1 +1,0 @@
-import{o as e}from"./settings-D52Yvf1d.js";import{dt as t}from"./ballot-DBXzunbX.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};
