@@ -29,6 +29,9 @@ class Writer:
         match tagged(value):
             case "resolved_path", path:
                 return self.path(path)
+            case "primitive", "never":
+                # The releases' lists use this name, which is an alias of `!`.
+                return "Infallible"
             case "generic" | "primitive", str(name):
                 return self.bindings.get(name, name)
             case "borrowed_ref", it:
