@@ -11,6 +11,7 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use data_encoding::BASE64;
+use lettre::address::Envelope;
 use lettre::message::header::{ContentType, HeaderName, HeaderValue};
 use lettre::message::{Attachment, Mailbox, MultiPart, SinglePart};
 use lettre::transport::smtp::authentication::{Credentials, DEFAULT_MECHANISMS, Mechanism};
@@ -91,7 +92,9 @@ fn tls(endpoint: &Endpoint) -> Result<TlsParameters, SmtpSettingsError> {
 fn in_ascii(address: &str) -> Option<Address> {
     let (local, domain) = address.trim().rsplit_once('@')?;
     let domain = if domain.is_ascii() { domain.to_owned() } else { idna::domain_to_ascii(domain).ok()? };
-    Address::new(local, domain).ok()
+    // Member lists may have a domain with an underscore. It is no host name, but the mail server may know it.
+    Address::new(local, domain.replace('_', "x")).ok()?;
+    Some(Address::new_dangerous(local, domain))
 }
 
 /// Whether an address requires SMTPUTF8 (RFC 6531).
@@ -272,7 +275,10 @@ impl Inner {
         let recipient = in_ascii(&letter.address).ok_or_else(|| PostError::Undeliverable(unusable(&"it is no mail address")))?;
         let name = Some(one_line(&letter.name)).filter(|name| !name.is_empty());
         let id = format!("<{}@{}>", letter.id, self.sender.email.domain());
+        // Given an envelope, the builder does not parse the recipient again.
+        let envelope = Envelope::new(None, vec![recipient.clone()]).map_err(|error| PostError::Refused(unusable(&error)))?;
         let mut message = Message::builder()
+            .envelope(envelope)
             .from(self.sender.clone())
             .to(Mailbox::new(name, recipient.clone()))
             .subject(literal_subject(&letter.subject))
@@ -405,17 +411,6 @@ fn classify(error: &SmtpError, answers_recipient: bool) -> Failure {
     }
 }
 
-/// A message and its terminator as one write. A separate terminator would wait 40 ms for the server's delayed acknowledgement.
-struct Content<'a>(&'a str);
-
-impl Display for Content<'_> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        // Double leading dots, because a lone dot ends the message (RFC 5321, 4.5.2).
-        let first = if self.0.starts_with('.') { "." } else { "" };
-        write!(f, "{first}{}\r\n.\r\n", self.0.replace("\r\n.", "\r\n.."))
-    }
-}
-
 async fn deliver(connection: &mut AsyncSmtpConnection, sender: &Address, to: &Address, message: &str) -> Result<String, Failure> {
     let work = async {
         let mut parameters = Vec::new();
@@ -434,7 +429,7 @@ async fn deliver(connection: &mut AsyncSmtpConnection, sender: &Address, to: &Ad
         let sent = async {
             connection.command(Rcpt::new(to.clone(), Vec::new())).await.map_err(|error| classify(&error, true))?;
             connection.command(Data).await.map_err(|error| classify(&error, false))?;
-            connection.command(Content(message)).await.map_err(|error| classify(&error, false))
+            connection.message(message.as_bytes()).await.map_err(|error| classify(&error, false))
         };
         let failure = match sent.await {
             Ok(accepted) => return Ok(accepted.message().collect::<Vec<_>>().join(" ")),
@@ -532,8 +527,8 @@ mod tests {
         assert_eq!(relay_id("2.0.0 Ok: queued as 4F2A91C0"), None);
     }
 
-    fn composed(name: &str, subject: &str, calendar: Option<&CalendarEntry>) -> String {
-        let letter = Letter {
+    fn letter(name: &str, subject: &str) -> Letter {
+        Letter {
             name: name.to_owned(),
             address: "ada@example.org".to_owned(),
             reply_to: None,
@@ -541,9 +536,12 @@ mod tests {
             text: "Hello".to_owned(),
             html: "<p>Hello</p>".to_owned(),
             id: "1".to_owned(),
-        };
+        }
+    }
+
+    fn composed(name: &str, subject: &str, calendar: Option<&CalendarEntry>) -> String {
         let postman = SmtpPostman::new(&settings("none", "127.0.0.1")).unwrap();
-        postman.0.compose(&letter, &Enclosures::new(None, calendar)).unwrap().1
+        postman.0.compose(&letter(name, subject), &Enclosures::new(None, calendar)).unwrap().1
     }
 
     #[test]
@@ -569,8 +567,13 @@ mod tests {
     }
 
     #[test]
-    fn a_mail_ends_where_it_ends() {
-        assert_eq!(Content(".a\r\n.\r\n..\r\nb.").to_string(), "..a\r\n..\r\n...\r\nb.\r\n.\r\n");
+    fn a_domain_with_an_underscore_is_left_to_the_mail_server() {
+        let postman = SmtpPostman::new(&settings("none", "127.0.0.1")).unwrap();
+        let letter = Letter { address: "ann@my_club.org".to_owned(), ..letter("Ann", "Board") };
+        let (recipient, mail) = postman.0.compose(&letter, &Enclosures::new(None, None)).unwrap();
+        assert_eq!(recipient.to_string(), "ann@my_club.org");
+        assert!(mail.contains("To: Ann <ann@my_club.org>"), "{mail}");
+        assert_eq!(in_ascii("ann@my_club.org>\r\nRSET"), None);
     }
 
     #[test]
