@@ -30,10 +30,10 @@ const CLUB_PAGE: &str = include_str!("../../docs/start/membership-app.md");
 const PATIENCE: Duration = Duration::from_secs(30);
 
 fn path_of(example: &str) -> PathBuf {
-    let mut binary = std::env::current_exe().expect("the test knows where it is");
-    binary.pop(); // deps
-    binary.pop();
-    binary.join("examples").join(example)
+    let test = std::env::current_exe().expect("the test knows where it is");
+    let profile =
+        test.ancestors().find(|folder| folder.join("examples").is_dir()).expect("`make test-examples` builds the examples");
+    profile.join("examples").join(example)
 }
 
 fn run(example: &str, args: &[&str]) -> String {

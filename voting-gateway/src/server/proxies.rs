@@ -194,9 +194,14 @@ mod tests {
 
     use super::*;
 
+    /// A request may have bytes beyond ASCII, which `parse` would refuse.
+    fn value(line: &str) -> poem::http::HeaderValue {
+        poem::http::HeaderValue::from_bytes(line.as_bytes()).unwrap()
+    }
+
     fn caller(peer: &str, lines: &[(&str, &str)]) -> String {
         let proxies = Proxies::at(["127.0.0.0/8", "::1", "10.0.0.5"]).unwrap();
-        let lines = lines.iter().map(|(name, line)| (name.parse().unwrap(), line.parse().unwrap()));
+        let lines = lines.iter().map(|(name, line)| (name.parse().unwrap(), value(line)));
         proxies.caller(peer.parse().unwrap(), &lines.collect()).to_string()
     }
 
@@ -272,10 +277,10 @@ mod tests {
             let caller = IpAddr::from(v4);
             let proxies = Proxies::at(["::1"]).unwrap();
             for (name, line) in [(X_FORWARDED_FOR, format!("{written}, {caller}")), (FORWARDED, format!("{written}, for={caller}"))] {
-                let headers = [(name, line.parse().unwrap())].into_iter().collect();
+                let headers = [(name, value(&line))].into_iter().collect();
                 prop_assert_eq!(proxies.caller([0, 0, 0, 0, 0, 0, 0, 1].into(), &headers), caller);
             }
-            let headers = [(FORWARDED, written.parse().unwrap()), (FORWARDED, format!("for={caller}").parse().unwrap())].into_iter().collect();
+            let headers = [(FORWARDED, value(&written)), (FORWARDED, format!("for={caller}").parse().unwrap())].into_iter().collect();
             prop_assert_eq!(proxies.caller([0, 0, 0, 0, 0, 0, 0, 1].into(), &headers), caller);
         }
     }
