@@ -348,6 +348,12 @@ pub(crate) fn formatted(text: &str) -> Vec<u8> {
     for (number, line) in (1..).zip(text.lines()) {
         rows.push(format!(r#"<row r="{number}" hidden="{}">"#, line.starts_with('(')));
         for (column, cell) in ('A'..='Z').zip(line.trim_start_matches('(').split(',')) {
+            if let Some(formula) = cell.strip_prefix('=') {
+                // As in Excel, only a result that was calculated has a type.
+                let kind = if formula == "\"\"" { r#" t="str""# } else { "" };
+                rows.push(format!(r#"<c r="{column}{number}"{kind}><f>{formula}</f><v></v></c>"#));
+                continue;
+            }
             let look = if cell.starts_with('~') { "<rPr><strike/></rPr>" } else { "" };
             let cell = cell.trim_start_matches('~').replace('~', "</t></r><r><t>");
             rows.push(format!(r#"<c r="{column}{number}" t="inlineStr"><is><r>{look}<t>{cell}</t></r></is></c>"#));
@@ -374,6 +380,16 @@ fn read_formatted(rules: &str, text: &str) -> Result<BallotFile, ReadError> {
         Err(OpenError::Content { error, .. }) => Err(*error),
         Err(error) => panic!("{error}"),
     }
+}
+
+#[test]
+fn a_formula_that_was_never_calculated_is_no_blank_ballot() {
+    let text = "Voter,Vote\na,Ada\nb,=B4\nc,Bob\nd,=B4\ne,Ada";
+    let error = read_formatted("", text).unwrap_err();
+    assert!(error.what.contains("a formula in row 3 was never calculated"), "{error:?}");
+    assert!(voting_ballot_files::table::Table::read(&formatted(text), None).is_err());
+    assert!(voting_ballot_files::table::Sheet::read_all(&formatted(text), None).is_err());
+    read_formatted("", &text.replace("B4", "\"\"")).expect("the result of a formula may be empty");
 }
 
 #[test]

@@ -631,6 +631,7 @@ fn voters_are_not_counted_in_place_of_answers_that_look_like_other_data() {
         "Preferred date,Company|Monday,Kim|Tuesday,Max|Tuesday,Eve",
         "Preferred date,Company|2026-05-01,Kim|2026-05-02,Max|2026-05-02,Eve",
         "Owner,Preferred date,Votes|Kim,Monday,5|Max,Tuesday,3|Eve,Tuesday,4",
+        "Company,Preferred date,Votes|Kim,Monday,5|Max,Tuesday,3|Eve,Tuesday,4",
         "Company,Preferred date|Kim,Monday|Max,Tuesday|Eve,Tuesday",
         "User Name,Preferred date,Votes|Kim,Monday,5|Max,Tuesday,3|Eve,Tuesday,4",
         "Name,Preferred date,Weight|Kim,Monday,5|Max,Tuesday,3|Eve,Tuesday,4",
@@ -663,6 +664,21 @@ fn the_advice_on_names_that_may_be_voters_keeps_the_order_within_a_cell() {
     let candidates = names(&["Ada", "Bob", "Cyd", "Dan", "Eve", "Fay", "Gus", "Hal", "Ian", "Jo"]);
     let listed = ReadOptions { candidates, ..ReadOptions::default() };
     assert_eq!(outcome(counter(rules), text, &listed).unwrap().0, "Ada");
+}
+
+#[test]
+fn totals_that_may_be_voters_get_a_note_whose_advice_works() {
+    let text = "Branch,Preferred date,Votes|Kim,Monday,5|Max,Tuesday,3|Eve,Tuesday,4";
+    assert_has(&plain("", text).unwrap().1, "if those are the voters, call that column `Voter`");
+    assert_eq!(outcome(counter(""), &text.replace("Branch", "Voter"), &in_columns(&["Preferred date"])).unwrap().0, "Tuesday");
+    assert!(plain("", &text.replace("Branch", "Voter")).is_err_and(|error| error.contains("no column")));
+}
+
+#[test]
+fn candidates_that_only_an_unread_column_has_do_not_leave_every_ballot_blank() {
+    let listed = ReadOptions { candidates: names(&["Monday", "Tuesday"]), ..ReadOptions::default() };
+    let refusal = outcome(counter(""), "Company,Preferred date|Acme,Monday|Bolt,Tuesday|Corex,Tuesday", &listed).unwrap_err();
+    assert_has(&refusal, "among these columns: `Preferred date`");
 }
 
 #[test]

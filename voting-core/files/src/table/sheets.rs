@@ -36,7 +36,12 @@ impl Sheet {
         let (mut sheets, mut cells) = (Vec::new(), 0);
         for (name, is_hidden) in book.names() {
             let looks = if cells < MAX_CELLS { formatting.of(&name) } else { Err(TableError::Cells) };
-            let read = looks.and_then(|looks| Ok((looks.is_none(), book.read(&name, looks)?)));
+            let read = looks.and_then(|looks| {
+                let is_formatting_lost = looks.is_none();
+                let table = book.read(&name, looks)?;
+                book.check_formulas(&name)?;
+                Ok((is_formatting_lost, table))
+            });
             let sheet = Self { name, is_hidden, ..Self::default() };
             match read {
                 Ok((_, table)) if table.rows.is_empty() => {}

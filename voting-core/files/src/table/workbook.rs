@@ -30,7 +30,10 @@ pub(super) fn kind(bytes: &[u8]) -> Option<Kind> {
 
 /// Reads the first non-empty sheet.
 pub(super) fn read(bytes: &[u8], kind: Kind) -> Result<Table, TableError> {
-    Ok(Book::open(bytes, kind)?.sheets(1)?.pop().map(|(_, table)| table).unwrap_or_default())
+    let mut book = Book::open(bytes, kind)?;
+    let Some((name, table)) = book.sheets(1)?.pop() else { return Ok(Table::default()) };
+    book.check_formulas(&name)?;
+    Ok(table)
 }
 
 /// Tables with the names of their sheets.
@@ -60,6 +63,10 @@ impl<'a> Workbook<'a> {
             return Vec::new();
         }
         names.into_iter().filter(|(_, is_hidden)| *is_hidden).map(|(name, _)| name).collect()
+    }
+
+    pub(crate) fn check_formulas(&mut self, sheet: &str) -> Result<(), TableError> {
+        self.book.check_formulas(sheet)
     }
 
     /// Reads one sheet with its formatting. Returns `None` if that cannot be read.
@@ -183,6 +190,21 @@ impl<'a> Book<'a> {
             }
         }
         names
+    }
+
+    /// Refuses a formula without its result, as scripts write them. Its cell would pass for an empty one.
+    pub(super) fn check_formulas(&mut self, sheet: &str) -> Result<(), TableError> {
+        let Self::Xlsx(book, _) = self else { return Ok(()) };
+        let mut cells = match book.worksheet_cells_reader(sheet) {
+            Err(calamine::XlsxError::NotAWorksheet(_)) => return Ok(()),
+            cells => cells.map_err(damaged)?,
+        };
+        while let Some(cell) = cells.next_cell_with_formula_metadata().map_err(damaged)? {
+            if cell.formula.is_some() && cell.value == DataRef::Empty {
+                return Err(damaged(format_args!("a formula in row {} was never calculated", u64::from(cell.pos.0) + 1)));
+            }
+        }
+        Ok(())
     }
 
     /// Reads a sheet. Without `looks`, all formatting is ignored.

@@ -214,7 +214,7 @@ pub(super) fn plan(rows: &[Row], options: &ReadOptions, meanings: &Meanings) -> 
     if weight.is_none() {
         table.check_no_answers_beside(&layout)?;
     }
-    table.check_not_voters(&layout, weight)?;
+    let note_on_voters = table.check_not_voters(&layout, weight)?;
     let used = |column: usize| weight == Some(column) || layout.uses(column);
     // Beside a single ballot, a name is the voter's.
     let is_name =
@@ -236,6 +236,7 @@ pub(super) fn plan(rows: &[Row], options: &ReadOptions, meanings: &Meanings) -> 
         _ => None,
     };
     let mut notes = Vec::from_iter(note.map(Note));
+    notes.extend(note_on_voters);
     notes.extend(weight.and_then(|_| table.note_on_lists(&layout)));
     notes.extend(weight.and_then(|column| table.note_on_weight(column)));
     Ok(Plan { head_line: head.line, layout, weight, votes, voters, seats, has_known_heading, notes, headings: head.names })

@@ -43,8 +43,9 @@ pub(crate) fn check_formatting(book: &mut Workbook<'_>, sheet: &str) -> Result<V
     check_votes(book, sheet, None)
 }
 
-/// Refuses votes that are struck through, and names hidden rows. A filter hides rows too, so that does not cancel them.
+/// Refuses votes that are struck through or not calculated, and names hidden rows. A filter hides rows too, so that does not cancel them.
 fn check_votes(book: &mut Workbook<'_>, sheet: &str, plan: Option<&Plan>) -> Result<Vec<Note>, ReadError> {
+    book.check_formulas(sheet).map_err(decode_error)?;
     // The votes come from the plain reading, because a number's format may round it or add letters.
     let Some(table) = book.formatted_sheet(sheet) else {
         return Ok(vec![Note("the formatting cannot be read, so any hidden or struck-through rows are counted".to_owned())]);

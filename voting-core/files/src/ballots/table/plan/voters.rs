@@ -2,17 +2,19 @@
 //!
 //! If the question's heading looks like other data, as `Preferred date` does, the voters are the only names left to count.
 
+use std::collections::HashSet;
+
 use super::super::head::Kind;
 use super::super::people::names_a_list;
 use super::super::totals::names_votes;
 use super::super::vocabulary::{Heading, ends_like_a_share, folded, is_share_word, names_a_weight};
 use super::questions::is_question;
 use super::{Layout, Table, distinct};
-use crate::ballots::{Advice, ReadError, Setting, listed};
+use crate::ballots::{Advice, Note, ReadError, Setting, listed};
 use crate::blt::clip;
 
 /// Headings of those who often have several votes.
-const OWNERS: [&str; 2] = ["owner", "shareholder"];
+const OWNERS: [&str; 3] = ["company", "owner", "shareholder"];
 const BETWEEN_CHOICES: [char; 5] = [',', ';', '|', '>', '\n'];
 
 impl Table<'_> {
@@ -30,17 +32,23 @@ impl Table<'_> {
         }
     }
 
-    /// Refuses to count names that hardly ever repeat, while a column that does repeat stays unread.
-    pub(super) fn check_not_voters(&self, layout: &Layout, weight: Option<usize>) -> Result<(), ReadError> {
-        let Some(names) = layout.only_column() else { return Ok(()) };
-        let is_settled = !self.options.rank_columns.is_empty() || !self.options.candidates.is_empty();
-        if is_settled || !self.may_have_voters(names, weight) {
-            return Ok(());
+    /// Refuses to count names that hardly ever repeat, while a column that does repeat stays unread. What looks like totals gets a note.
+    pub(super) fn check_not_voters(&self, layout: &Layout, weight: Option<usize>) -> Result<Option<Note>, ReadError> {
+        let Some(names) = layout.only_column() else { return Ok(None) };
+        if !self.options.rank_columns.is_empty() || !self.may_have_voters(names) || self.has_listed_candidates(names) {
+            return Ok(None);
         }
         let answers: Vec<usize> =
             (0..self.kinds.len()).filter(|column| Some(*column) != weight && self.may_have_answers(*column, names)).collect();
-        if answers.is_empty() {
-            return Ok(());
+        let has_misplaced_list = answers.iter().any(|column| self.has_listed_candidates(*column));
+        if answers.is_empty() || (!self.options.candidates.is_empty() && !has_misplaced_list) {
+            return Ok(None);
+        }
+        if !has_misplaced_list && weight.is_some_and(|weight| self.look_like_totals(names, weight)) {
+            let names = clip(self.name(names));
+            return Ok(Some(Note(format!(
+                "the votes are counted for each `{names}`; if those are the voters, call that column `Voter`"
+            ))));
         }
         let what = format!(
             "`{}` could have the candidates, or the voters, whose answers are then among these columns: {}",
@@ -48,7 +56,8 @@ impl Table<'_> {
             listed(&self.labels(&answers))
         );
         // In a column of ranks, the names of one cell would share a rank.
-        if matches!(layout, Layout::OneCell(_)) && self.filled(names).any(|cell| cell.contains(BETWEEN_CHOICES)) {
+        let has_lists = matches!(layout, Layout::OneCell(_)) && self.filled(names).any(|cell| cell.contains(BETWEEN_CHOICES));
+        if has_lists && !has_misplaced_list {
             let advice = Advice::NameCandidatesOrRankColumns(clip(self.name(names)));
             return Err(ReadError::ambiguous(Setting::Candidates, what, advice).at(self.head.line));
         }
@@ -57,20 +66,25 @@ impl Table<'_> {
             .at(self.head.line))
     }
 
-    fn may_have_voters(&self, column: usize, weight: Option<usize>) -> bool {
+    fn has_listed_candidates(&self, column: usize) -> bool {
+        let listed: HashSet<String> = self.options.candidates.iter().map(|name| folded(name)).collect();
+        let is_listed = |name: &str| listed.contains(&folded(name));
+        !listed.is_empty() && self.filled(column).any(|cell| is_listed(cell) || cell.split(BETWEEN_CHOICES).any(is_listed))
+    }
+
+    /// Totals have one row for each candidate, so their names do not repeat either.
+    fn look_like_totals(&self, names: usize, weight: usize) -> bool {
+        let are_single = self.weighs_voters(weight) || (self.is_weighted && !names_votes(self.name(weight)));
+        !are_single && !self.has_user_names(names) && !OWNERS.contains(&folded(self.name(names)).as_str())
+    }
+
+    fn may_have_voters(&self, column: usize) -> bool {
         let heading = self.name(column);
         let is_known = matches!(self.kinds.get(column), Some(Heading::CandidateOfLine | Heading::Rank { .. }))
             || is_question(heading)
             || self.stats(column).has_words();
         if is_known || self.kinds.contains(&Heading::Voter) || !matches!(self.head.kind, Kind::Usual) {
             return false;
-        }
-        // Totals have one row for each candidate, too.
-        if let Some(weight) = weight {
-            let are_single = self.weighs_voters(weight) || (self.is_weighted && !names_votes(self.name(weight)));
-            if !are_single && !self.has_user_names(column) && !OWNERS.contains(&folded(heading).as_str()) {
-                return false;
-            }
         }
         // A cell may have several choices. Those repeat even if whole cells do not.
         let names: Vec<&str> = self.filled(column).flat_map(|cell| cell.split(BETWEEN_CHOICES)).map(str::trim).collect();
