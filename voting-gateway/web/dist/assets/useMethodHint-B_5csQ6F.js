@@ -1,1 +1,0 @@
-import{o as e}from"./settings-CXOfn11r.js";import{dt as t}from"./ballot-Vk8IRsuX.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};
