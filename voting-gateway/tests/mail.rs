@@ -14,7 +14,7 @@ use voting_core::entry::{Act, PaperMark, PaperStep};
 use voting_core::seams::{Condition, KeyClass, Op, StoreKey};
 use voting_gateway::backup::{self, Metadata};
 use voting_gateway::mail::{Letter, PostError, Postman as _, Security, SmtpPostman, SmtpSettings};
-use voting_gateway::testing::smtp::{MailServer, ReceivedMail, Treatment};
+use voting_gateway::testing::smtp::{MailServer, ReceivedMail, Step, Treatment};
 
 use crate::support::mailing::{members, posting, prompt_post, received, until};
 use crate::support::{Gateway, asking, expect_status, key_of, marks, roomy};
@@ -58,6 +58,22 @@ async fn mails_go_out_encrypted_on_one_connection() {
         for header in ["Auto-Submitted: auto-generated", "Message-ID: <1.2@example.org>", "Reply-To: secretary@example.org"] {
             assert!(headers.contains(header), "{header} in {headers}");
         }
+    }
+}
+
+#[tokio::test]
+async fn a_server_that_is_out_of_step_has_not_taken_the_mail() {
+    for (step, code) in [(Step::Data, 250), (Step::End, 354)] {
+        let server = MailServer::start();
+        let postman = SmtpPostman::new(&server.settings()).unwrap();
+        server.answer(move |at, _| (at == step).then(|| format!("{code} fine")));
+        let later = postman.send(&letter("ann@example.org")).await.unwrap_err();
+        assert_eq!(later, PostError::Later(format!("the mail server gave the unexpected reply {code}")));
+
+        server.answer(|_, _| None);
+        postman.send(&letter("ann@example.org")).await.unwrap();
+        let connections: Vec<_> = server.taken().iter().map(|mail| mail.connection).collect();
+        assert_eq!(connections, [1]);
     }
 }
 

@@ -18,6 +18,7 @@ use lettre::transport::smtp::authentication::{Credentials, DEFAULT_MECHANISMS, M
 use lettre::transport::smtp::client::{AsyncSmtpConnection, Certificate, TlsParameters};
 use lettre::transport::smtp::commands::{Auth, Data, Mail, Rcpt, Rset};
 use lettre::transport::smtp::extension::{ClientId, Extension, MailBodyParameter, MailParameter};
+use lettre::transport::smtp::response::{Response, Severity};
 use lettre::{Address, Message};
 use tokio::net::TcpStream;
 use tokio::sync::Mutex;
@@ -411,6 +412,15 @@ fn classify(error: &SmtpError, answers_recipient: bool) -> Failure {
     }
 }
 
+/// A server that is out of step would take the mail's lines for commands, or has not taken a mail that would count as sent.
+fn expect_reply(reply: Result<Response, SmtpError>, severity: Severity) -> Result<Response, Failure> {
+    let reply = reply.map_err(|error| classify(&error, false))?;
+    if reply.code().severity != severity {
+        return Err(Failure::Lost(format!("the mail server gave the unexpected reply {}", reply.code())));
+    }
+    Ok(reply)
+}
+
 async fn deliver(connection: &mut AsyncSmtpConnection, sender: &Address, to: &Address, message: &str) -> Result<String, Failure> {
     let work = async {
         let mut parameters = Vec::new();
@@ -428,8 +438,8 @@ async fn deliver(connection: &mut AsyncSmtpConnection, sender: &Address, to: &Ad
         opened.map_err(|error| Failure::Session(reply_text(&error)))?;
         let sent = async {
             connection.command(Rcpt::new(to.clone(), Vec::new())).await.map_err(|error| classify(&error, true))?;
-            connection.command(Data).await.map_err(|error| classify(&error, false))?;
-            connection.message(message.as_bytes()).await.map_err(|error| classify(&error, false))
+            expect_reply(connection.command(Data).await, Severity::PositiveIntermediate)?;
+            expect_reply(connection.message(message.as_bytes()).await, Severity::PositiveCompletion)
         };
         let failure = match sent.await {
             Ok(accepted) => return Ok(accepted.message().collect::<Vec<_>>().join(" ")),
