@@ -63,6 +63,34 @@ fn a_chair_is_warned_of_a_nominee_who_has_left_the_roll_since_the_close() {
 }
 
 #[test]
+fn a_secretary_is_warned_of_labels_that_are_not_those_which_the_nominees_agreed_to() {
+    const UNSEEN: &str = "Bo Lind was not asked about the label “gender=woman”";
+    const LOST: &str = "Ann Lee stands for the seat reserved for “gender=woman”, but does not have that label";
+    let server = Server::start("");
+    let secretary = server.administrator("secretary@example.org");
+    let question = "title = 'Seats'\nnominated = true\nrules.limits = [{ label = 'gender', value = 'woman', at_least = 1 }]";
+    let file = secretary.write("board.toml", format!("title = 'Board'\n[[contests]]\n{question}"));
+    secretary.run(&["elections", "apply", &file]).exits(0);
+    secretary.with_stdin("Member no;Name\n17;Ann Lee\n18;Bo Lind\n", &["voters", "add", "Board", "-"]).exits(0);
+    secretary.line("nominations call Board --closes +14d").exits(0);
+    for (number, member, seat) in [(1, 17, "--stands-for gender=woman"), (2, 18, "--no-reserved-seat")] {
+        secretary.line(&format!("nominations propose Board --voter {member}")).exits(0);
+        secretary.line(&format!("nominations accept Board {number} --on-paper {seat}")).exits(0);
+        secretary.line(&format!("nominations admit Board {number}")).exits(0);
+    }
+    secretary.line("nominations close Board --early --yes").exits(0);
+    assert!(secretary.json(&["elections", "show", "Board"]).get("differences").is_none());
+
+    let file = secretary.path("closed.toml").display().to_string();
+    secretary.run(&["elections", "draft", "Board", "-o", &file]).exits(0);
+    let text = std::fs::read_to_string(&file).unwrap();
+    let (options, labels) = text.rsplit_once("Ann Lee").unwrap();
+    secretary.write("closed.toml", format!("{options}Bo Lind{labels}"));
+    secretary.run(&["elections", "apply", &file]).exits(0).on_stderr(UNSEEN).on_stderr(LOST);
+    secretary.line("elections announce Board").exits(0).on_stderr(UNSEEN).on_stderr(LOST);
+}
+
+#[test]
 fn nobody_supports_or_admits_a_wording_that_has_changed_since_they_read_it() {
     let server = Server::start("");
     let secretary = server.administrator("secretary@example.org");

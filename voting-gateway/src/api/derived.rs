@@ -149,7 +149,7 @@ impl DerivedApi {
             differences.extend(self.0.elections.unanswered_withdrawals(&[&*vote], &charter).await?);
         }
         differences.extend(meetings.notes_before_call(&meeting, &charter));
-        differences.extend(Box::pin(self.0.nominations.departed_nominees(&vote)).await);
+        differences.extend(Box::pin(self.0.nominations.nominee_warnings(&vote)).await);
         Ok(Json(Fields::<VoteDifferences> { differences }.build()))
     }
 }

@@ -660,7 +660,7 @@ impl ElectionsApi {
         Box::pin(self.add_lineage(&mut shown, election, caller)).await?;
         if managed {
             shown.differences = Box::pin(self.0.elections.draft_differences(election, may_export)).await;
-            shown.differences.extend(Box::pin(self.0.nominations.departed_nominees(election)).await);
+            shown.differences.extend(Box::pin(self.0.nominations.nominee_warnings(election)).await);
         }
         Ok(Json(shown))
     }

@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use serde::Serialize;
 use voting_client::draft_file::{Applied, Change, Effect, Mode};
 use voting_core::election::Phase;
+use voting_gateway::api::ParsedElection;
 use voting_gateway::api::full::Election;
 
 use super::create::{describe_new, warn_of_past_start};
@@ -14,6 +15,7 @@ use crate::context::Context;
 use crate::draft_files;
 use crate::exit::Result;
 use crate::local_time::localize_times;
+use crate::output::Output;
 
 const UNCHECKED: &str = "The server checks the dates and the rules only when you apply the file.";
 
@@ -77,6 +79,7 @@ pub(super) async fn run(client: &Client, context: &Context, args: &Args) -> Resu
             } else {
                 warn_of_past_start(election, &context.out);
                 warn_of_rules(election, &context.out);
+                warn_of_nominees(client, election, &context.out).await;
                 format!("Changed the draft `{title}`:\n  {lines}{}", new_timing(&changes))
             }
         }
@@ -89,4 +92,15 @@ pub(super) async fn run(client: &Client, context: &Context, args: &Args) -> Resu
         }
     };
     context.out.result(&Report { effect, changes: &changes, election: election.map(|election| &election.full) }, || text)
+}
+
+/// The answer to a change lacks these warnings, so the draft is fetched again.
+async fn warn_of_nominees(client: &Client, draft: &ParsedElection, out: &Output) {
+    if draft.full.nominations_hash.is_none() {
+        return;
+    }
+    let Some(shown) = out.checked("the nominees", client.office().election(draft.id).show().await) else { return };
+    for difference in &shown.election.full.differences {
+        out.warn(&difference.message);
+    }
 }

@@ -17,7 +17,6 @@ mod book;
 mod call;
 mod calling;
 mod closing;
-mod departed;
 mod filling;
 mod groups;
 mod guard;
@@ -33,6 +32,7 @@ mod support;
 #[cfg(test)]
 mod tests;
 mod view;
+mod warnings;
 
 pub use admission::{Visitor, nominee_with};
 pub use call::MAX_WORDS;

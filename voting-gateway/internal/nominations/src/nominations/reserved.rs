@@ -18,7 +18,7 @@ pub(super) struct ReservedSeat {
 }
 
 impl ReservedSeat {
-    fn all_in(bylaws: &Bylaws) -> Vec<Self> {
+    pub(super) fn all_in(bylaws: &Bylaws) -> Vec<Self> {
         let mut seats = Vec::new();
         for limit in bylaws.limits.iter().filter(|limit| limit.at_least > 0) {
             let Some(value) = &limit.value else { continue };
