@@ -33,7 +33,10 @@ pub fn drop_unneeded(bylaws: &mut Bylaws, options: &[String]) -> BTreeMap<String
             match fate_of(&given, label, value) {
                 Fate::Kept => continue,
                 Fate::Removed => candidate.labels.remove(label),
-                Fate::Replaced => candidate.labels.insert(label.clone(), stand_in(&given, label)),
+                Fate::Replaced => match stand_in(&given, label) {
+                    Some(stand_in) => candidate.labels.insert(label.clone(), stand_in),
+                    None => candidate.labels.remove(label),
+                },
             };
             dropped.entry(format!("{label}={value}")).or_default().push(before.name.clone());
         }
@@ -107,12 +110,11 @@ fn fate_of(bylaws: &Bylaws, label: &str, value: &str) -> Fate {
             fate = Fate::Removed;
         }
     }
-    let is_too_long = fate == Fate::Replaced && stand_in(bylaws, label).len() > MAX_TITLE_BYTES;
-    if is_too_long || has_other_use(bylaws, label) { Fate::Kept } else { fate }
+    if has_other_use(bylaws, label) { Fate::Kept } else { fate }
 }
 
-/// Returns what replaces the values of a label that no limit is about.
-fn stand_in(bylaws: &Bylaws, label: &str) -> String {
+/// Returns what replaces the values of a label that no limit is about. With very many limits, it is too long for a label.
+fn stand_in(bylaws: &Bylaws, label: &str) -> Option<String> {
     let mut values = Vec::new();
     for limit in bylaws.limits.iter().filter(|limit| is_same(&limit.label, label)) {
         if let Some(value) = limit.value.as_deref()
@@ -121,7 +123,8 @@ fn stand_in(bylaws: &Bylaws, label: &str) -> String {
             values.push(value);
         }
     }
-    none_of(&values)
+    let stand_in = none_of(&values);
+    (stand_in.len() <= MAX_TITLE_BYTES).then_some(stand_in)
 }
 
 /// Whether anything but a limit goes by a label.
@@ -218,6 +221,16 @@ mod tests {
         bylaws.limits.push(Limit::at_least("employer", 1).only_for("Globex"));
         drop_unneeded(&mut bylaws, &options());
         assert_eq!(bylaws.candidates, with_maximum(["Acme", "Globex", "≠ acme ≠ globex"]).candidates);
+    }
+
+    #[test]
+    fn a_value_is_not_published_because_its_stand_in_is_too_long() {
+        let mut bylaws = with_maximum(["Acme", "Unemployed", "Acme"]);
+        for number in 0..12 {
+            bylaws.limits.push(Limit::at_most("employer", 1).only_for(format!("Consolidated Widgets {number}")));
+        }
+        assert_eq!(format!("{:?}", drop_unneeded(&mut bylaws, &options())), r#"{"employer=Unemployed": ["Bob"]}"#);
+        assert!(!format!("{bylaws:?}").contains("Unemployed"));
     }
 
     #[test]

@@ -2,6 +2,7 @@
 
 use voting_api::{VoteDifference, awaits_nominations, is_kept_place};
 use voting_core::count::bylaws::Bylaws;
+use voting_core::count::internal::is_omitted;
 use voting_core::count::{Edition, RequiredMajority};
 use voting_core::election::{BallotForm, Contest, CountMethodId, Question};
 use voting_core::ids::Digest;
@@ -273,9 +274,13 @@ fn people_on_lists(bylaws: &Bylaws) -> Vec<&str> {
 
 /// Returns somebody's labels as a text such as `gender=woman, list=Red`.
 fn labels_of(name: &str, bylaws: &Bylaws) -> String {
-    let Some(person) = bylaws.labels_of(name).filter(|person| !person.labels.is_empty()) else { return "–".to_owned() };
-    let labels: Vec<String> = person.labels.iter().map(|(label, value)| format!("{label}={value}")).collect();
-    labels.join(", ")
+    let mut labels = Vec::new();
+    for (label, value) in bylaws.labels_of(name).into_iter().flat_map(|person| &person.labels) {
+        if !is_omitted(value) {
+            labels.push(format!("{label}={value}"));
+        }
+    }
+    if labels.is_empty() { "–".to_owned() } else { labels.join(", ") }
 }
 
 fn lines(sheet: &Sheet) -> Vec<Line<'_>> {
