@@ -39,6 +39,9 @@ pub(super) fn with_options(advice: &Advice) -> String {
         Advice::MergeNames => "if they are the same person, list the candidates with --candidates".into(),
         Advice::NameCandidateColumns => "say which columns have candidates with --candidate-columns".into(),
         Advice::NameRankColumns => "say where the votes are with --rank-columns".into(),
+        Advice::ChooseColumn(columns) => {
+            format!("use --rank-columns to name the column with the voters' choices: {}", listed(columns))
+        }
         Advice::NameColumns(headings) => {
             format!("say where they are with --candidate-columns or --rank-columns: {}", listed(headings))
         }

@@ -137,7 +137,42 @@ pub fn is_same_name(one: &str, other: &str) -> bool {
     distinct_part(one) == distinct_part(other)
 }
 
-/// Whether a name has what a wrong encoding leaves: `MÃ¼ller`, `Oâ€™Neil`, `Ren√©`, `M?ller`, `?ukasz`, `Wa³êsa`.
+/// Whether a cell shows that a formula failed, in any language: `#N/A`, `#REF!`, `#NV`, `#¡VALOR!`, `Err:502`, `####`.
+#[doc(hidden)]
+#[must_use]
+pub fn is_formula_error(cell: &str) -> bool {
+    if let Some(code) = cell.strip_prefix("Err:").or_else(|| cell.strip_prefix("Fehler:")) {
+        return !code.is_empty() && code.bytes().all(|byte| byte.is_ascii_digit());
+    }
+    let Some(word) = cell.strip_prefix('#') else { return false };
+    let is_marked = word.ends_with(['!', '?']) || word.contains('/') || ["NV", "SAKNAS", "YOK", "ERROR"].contains(&word);
+    let is_in_capitals =
+        word.starts_with(|c: char| c.is_uppercase() || matches!(c, '¡' | '¿')) && !word.contains(char::is_lowercase);
+    word.starts_with("##") || (is_marked && is_in_capitals)
+}
+
+/// Returns a text without what HTML writes for a letter or a sign: `&#39;`, `&amp;`, `&eacute;`. The last semicolon may be missing,
+/// because a cell is split there.
+pub(crate) fn without_entities(text: &str) -> String {
+    const SIGNS: [&str; 8] = ["amp", "apos", "quot", "lsquo", "rsquo", "ndash", "szlig", "aelig"];
+    const ACCENTS: [&str; 9] = ["acute", "grave", "uml", "circ", "tilde", "cedil", "ring", "slash", "caron"];
+    let is_code = |code: &str| !code.is_empty() && code.chars().all(|c| c.is_ascii_hexdigit() || c == 'x');
+    let mut parts = text.split('&');
+    let mut bare = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let (name, rest) = part.split_once(';').unwrap_or((part, ""));
+        let is_accented = name.get(1..).is_some_and(|accent| ACCENTS.contains(&accent));
+        if is_accented || SIGNS.contains(&name) || name.strip_prefix('#').is_some_and(is_code) {
+            bare.push_str(rest);
+        } else {
+            bare.push('&');
+            bare.push_str(part);
+        }
+    }
+    bare
+}
+
+/// Whether a name has what a wrong encoding leaves: `MÃ¼ller`, `Oâ€™Neil`, `Ren√©`, `M?ller`, `?ukasz`, `Wa³êsa`, `O&#39;Neil`.
 #[doc(hidden)]
 #[must_use]
 pub fn is_garbled(name: &str) -> bool {
@@ -162,7 +197,7 @@ pub fn is_garbled(name: &str) -> bool {
             return true;
         }
     }
-    false
+    name.contains('&') && without_entities(name) != name
 }
 
 /// Returns a name without its joiners, for comparison.

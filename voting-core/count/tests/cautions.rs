@@ -41,8 +41,10 @@ fn a_garbled_value_looks_like_the_right_one() {
     let rules = limited(json!({"label": "firm", "at_most": 1}), &["Müller AG", "MÃ¼ller AG", "Miller SA", "Zed"]);
     let cautions = english(&rules.cautions(&board()));
     assert!(cautions.len() == 1 && cautions[0].contains("MÃ¼ller AG"), "{cautions:?}");
-    let rules = limited(json!({"label": "firm", "at_most": 1}), &["Škoda", "Å koda", "Miller SA", "Zed"]);
-    assert_eq!(rules.cautions(&board()).len(), 1);
+    for (right, garbled) in [("Škoda", "Å koda"), ("AT&T", "AT&amp;T"), ("Société", "Soci&eacute;t&#233;")] {
+        let rules = limited(json!({"label": "firm", "at_most": 1}), &[right, garbled, "Miller SA", "Zed"]);
+        assert_eq!(rules.cautions(&board()).len(), 1, "{garbled}");
+    }
 }
 
 #[test]

@@ -32,7 +32,7 @@ use voting_count::{BallotForm, Contest, CountMethodId, Unranked};
 pub use self::document::MAX_RULES_BYTES;
 pub use self::error::RulesFileError;
 #[doc(hidden)]
-pub use self::label_use::{check_labels, drop_unused_labels};
+pub use self::label_use::{check_labels, check_values, drop_unused_labels};
 #[cfg(feature = "reports")]
 pub(crate) use self::labels::add_columns;
 #[doc(hidden)]

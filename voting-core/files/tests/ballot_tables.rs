@@ -344,6 +344,10 @@ fn endless_rows_and_crowds_are_refused_at_once() {
 /// Builds a workbook from lines of text. A row that begins with `(` is hidden, and a cell that begins with `~` is struck through,
 /// up to the next `~`.
 pub(crate) fn formatted(text: &str) -> Vec<u8> {
+    formatted_sheets(&[text])
+}
+
+fn worksheet(text: &str) -> String {
     let mut rows = Vec::new();
     for (number, line) in (1..).zip(text.lines()) {
         rows.push(format!(r#"<row r="{number}" hidden="{}">"#, line.starts_with('(')));
@@ -360,18 +364,30 @@ pub(crate) fn formatted(text: &str) -> Vec<u8> {
         }
         rows.push("</row>".to_owned());
     }
-    let link = |kind: &str, target: &str| {
-        let kind = format!("http://schemas.openxmlformats.org/officeDocument/2006/relationships/{kind}");
-        format!(r#"<Relationships><Relationship Id="rId1" Type="{kind}" Target="{target}"/></Relationships>"#)
-    };
-    let book = r#"<workbook xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships"><sheets><sheet name="Votes" sheetId="1" r:id="rId1"/></sheets></workbook>"#;
-    packed(&[
+    format!("<worksheet><sheetData>{}</sheetData></worksheet>", rows.concat())
+}
+
+/// The sheets are called `Votes`, `Votes 2` and so on.
+fn formatted_sheets(texts: &[&str]) -> Vec<u8> {
+    const KINDS: &str = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
+    let mut names = Vec::new();
+    let mut links = Vec::new();
+    let mut sheets = Vec::new();
+    for (number, text) in (1..).zip(texts) {
+        let name = if number == 1 { "Votes".to_owned() } else { format!("Votes {number}") };
+        names.push(format!(r#"<sheet name="{name}" sheetId="{number}" r:id="rId{number}"/>"#));
+        links.push(format!(r#"<Relationship Id="rId{number}" Type="{KINDS}/worksheet" Target="worksheets/sheet{number}.xml"/>"#));
+        sheets.push((format!("xl/worksheets/sheet{number}.xml"), worksheet(text)));
+    }
+    let book = format!(r#"<Relationship Id="rId1" Type="{KINDS}/officeDocument" Target="xl/workbook.xml"/>"#);
+    let mut files = vec![
         ("[Content_Types].xml", "<Types/>".to_owned()),
-        ("_rels/.rels", link("officeDocument", "xl/workbook.xml")),
-        ("xl/workbook.xml", book.to_owned()),
-        ("xl/_rels/workbook.xml.rels", link("worksheet", "worksheets/sheet1.xml")),
-        ("xl/worksheets/sheet1.xml", format!("<worksheet><sheetData>{}</sheetData></worksheet>", rows.concat())),
-    ])
+        ("_rels/.rels", format!("<Relationships>{book}</Relationships>")),
+        ("xl/workbook.xml", format!(r#"<workbook xmlns:r="{KINDS}"><sheets>{}</sheets></workbook>"#, names.concat())),
+        ("xl/_rels/workbook.xml.rels", format!("<Relationships>{}</Relationships>", links.concat())),
+    ];
+    files.extend(sheets.iter().map(|(path, sheet)| (path.as_str(), sheet.clone())));
+    packed(&files)
 }
 
 fn read_formatted(rules: &str, text: &str) -> Result<BallotFile, ReadError> {
@@ -386,10 +402,27 @@ fn read_formatted(rules: &str, text: &str) -> Result<BallotFile, ReadError> {
 fn a_formula_that_was_never_calculated_is_no_blank_ballot() {
     let text = "Voter,Vote\na,Ada\nb,=B4\nc,Bob\nd,=B4\ne,Ada";
     let error = read_formatted("", text).unwrap_err();
-    assert!(error.what.contains("a formula in row 3 was never calculated"), "{error:?}");
+    assert_eq!((error.what.as_str(), error.line), ("a formula was never calculated", Some(3)));
+    assert!(voting_ballot_files::table::Table::sheets(&formatted(text)).is_err());
     assert!(voting_ballot_files::table::Table::read(&formatted(text), None).is_err());
     assert!(voting_ballot_files::table::Sheet::read_all(&formatted(text), None).is_err());
     read_formatted("", &text.replace("B4", "\"\"")).expect("the result of a formula may be empty");
+}
+
+#[test]
+fn a_sheet_of_formulas_that_were_never_calculated_is_not_left_out() {
+    let room = "Voter,Vote\na,Ada\nb,Bob\nc,Bob";
+    for post in ["Voter,Vote\nd,=A1\ne,=A1", "=A1,=A2\n=A1,=A2"] {
+        let bytes = formatted_sheets(&[room, post]);
+        let read = |sheet: Option<&str>| {
+            let options = ReadOptions { sheet: sheet.map(str::to_owned), ..ReadOptions::default() };
+            counter("").read("votes.xlsx", bytes.as_slice(), &options, &Meanings::default()).map_err(|error| error.to_string())
+        };
+        assert!(read(None).unwrap_err().contains("2 sheets may have ballots"), "{post}");
+        assert!(read(Some("Votes 2")).unwrap_err().contains("never calculated"), "{post}");
+        read(Some("Votes")).unwrap();
+    }
+    assert!(read_formatted("", "=A1,=A2").unwrap_err().what.contains("never calculated"));
 }
 
 #[test]

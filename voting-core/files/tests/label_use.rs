@@ -28,6 +28,23 @@ fn a_setting_below_the_candidates_is_refused() {
 }
 
 #[test]
+fn a_setting_among_the_labels_is_found_with_a_capital_too() {
+    let error = RulesFile::read(b"[[candidates]]\nname = 'Ada'\nSeats = 2").unwrap_err().to_string();
+    assert!(error.contains("`Seats` looks like a setting"), "{error}");
+}
+
+#[test]
+fn the_error_of_a_formula_is_no_value_for_a_rule() {
+    let check = |label: &str| {
+        let limit = format!("limits = [{{ label = '{label}', at_most = 1 }}]");
+        let file = read_rules(&format!("{limit}\ncandidates = [{{ name = 'Ada', firm = '#N/A', town = 'Ely' }}]"));
+        check_labels(&file.bylaws, &names(&["Ada", "Bob"]))
+    };
+    assert!(check("firm").unwrap_err().reason.starts_with("the label `firm` of Ada is `#N/A`"));
+    check("town").unwrap();
+}
+
+#[test]
 fn a_label_may_be_called_like_a_setting_if_a_rule_uses_it_or_several_have_it() {
     for rules in [
         "limits = [{ label = 'Quota', at_most = 1 }]\ncandidates = [{ name = 'Ada', quota = 'youth' }]",

@@ -446,6 +446,9 @@ fn offices_in_brackets_and_other_spellings_get_a_note() {
     {
         assert_has(&ballots(garbled), "looks garbled");
     }
+    for garbled in ["Pat O&#39;Neil", "Ren&eacute;e", "AT&amp;T"] {
+        assert_has(&ballots(garbled), "looks garbled");
+    }
     for text in [
         "Voter,Vote|1,Ada|2,José|3,Jos?",
         "Voter,Vote|1,Ada|2,Kafé på torget|3,Kaf? på torget",
@@ -453,7 +456,7 @@ fn offices_in_brackets_and_other_spellings_get_a_note() {
     ] {
         assert_has(&plain("", text).unwrap().1, "are counted as different candidates");
     }
-    for name in ["Å bygge ny hall", "Roof (≈€5000)", "“KYLLÄ”", "MUÑOZ", "Acme™Pro", "H²O Club", "JOÃO", "Åsa Älv", "Who?"]
+    for name in ["Å bygge ny hall", "Roof (≈€5000)", "“KYLLÄ”", "MUÑOZ", "Acme™Pro", "H²O Club", "JOÃO", "Åsa Älv", "Who?", "R&D"]
     {
         assert!(!ballots(name).contains("garbled"), "{name}");
     }
@@ -635,12 +638,77 @@ fn voters_are_not_counted_in_place_of_answers_that_look_like_other_data() {
         "Company,Preferred date|Kim,Monday|Max,Tuesday|Eve,Tuesday",
         "User Name,Preferred date,Votes|Kim,Monday,5|Max,Tuesday,3|Eve,Tuesday,4",
         "Name,Preferred date,Weight|Kim,Monday,5|Max,Tuesday,3|Eve,Tuesday,4",
+        r#"Company,Preferred date,Weight|"Acme, Inc.",Monday,5|"Bolt, Inc.",Tuesday,3|"Corex, Inc.",Tuesday,4"#,
+        r#"Flat,Preferred date,Weight|"Lee, Kim",Monday,5|"Lee, Max",Tuesday,3|"Roy, Eve",Tuesday,4|"Roy, Al",Tuesday,1"#,
+        "Preferred date,Owner,Weight|1/5/2026 10:00,Kim,5|2/5/2026 10:00,Max,3|2/5/2026 10:00,Eve,4",
+        "Owner,Preferred date,Weight|Kim,Monday,5|Max,Tuesday,3|Eve,Tuesday,4|Kim,Tuesday,1",
+        "Company Name,Preferred date,Number of votes|Kim,Monday,5|Max,Tuesday,3|Eve,Tuesday,4",
     ] {
-        assert_has(&plain("", text).unwrap_err(), "or the voters, whose answers");
+        assert_has(&plain("", text).unwrap_err(), "may list the candidates or the voters");
     }
     let shares = outcome(counter(""), "User Name,Chair,Shares|Kim,Ada,5|Max,Bob,3|Eve,Bob,4", &weighed_by("Shares"));
     assert_eq!(shares.unwrap().0, "Bob");
     assert_eq!(plain("", "Name,Age,Votes|Kim,50,5|Max,60,3|Eve,60,4").unwrap().0, "Kim");
+}
+
+#[test]
+fn the_advice_offers_only_columns_that_may_have_the_choices() {
+    for (text, columns) in [
+        ("User Name,Chair,Votes|Kim,Ada,5|Max,Bob,4|Eve,Bob,4", "`User Name`, `Chair`"),
+        ("Owner,Preferred date,Votes|Kim,Monday,5|Max,Tuesday,3|Eve,Tuesday,4", "`Owner`, `Preferred date`"),
+        ("Club,Venue,Votes|Kim,Hall,5|Max,Barn,3|Eve,Barn,2|Al,Barn,2", "`Club`, `Venue`"),
+        ("Voter,Start date,Shares|Kim,Monday,5|Max,Tuesday,3|Eve,Tuesday,4", "`Start date`"),
+    ] {
+        let advice = advice("", &text.replace('|', "\n"));
+        assert!(advice.ends_with(&format!("name the column with the voters' choices: {columns}")), "{advice}");
+    }
+}
+
+#[test]
+fn a_table_whose_layout_is_not_found_is_not_said_to_have_one() {
+    let error = ballots::read(&mut Cursor::new("User Name,Points\nada,5\nbob,9"), &ReadOptions::default()).unwrap_err();
+    assert_eq!(error.describe_format().as_deref(), Some("CSV"));
+}
+
+#[test]
+fn the_error_of_a_formula_is_no_candidate() {
+    for error in ["#REF!", "#WERT!", "Err:502"] {
+        for text in [
+            "Voter,Vote|1,Ada|2,@|3,@",
+            "Voter,Rank 1,Rank 2|1,Ada,Bob|2,@,Ada",
+            "Candidate,Votes|Ada,1|@,2",
+            "Voter,Ada,@|1,x,|2,,x",
+        ] {
+            assert_has(&plain("", &text.replace('@', error)).unwrap_err(), "looks like a formula error");
+        }
+    }
+    let listed = ReadOptions { candidates: names(&["Ada", "#GO!"]), ..ReadOptions::default() };
+    assert_eq!(outcome(counter(""), "Voter,Vote|1,Ada|2,#GO!|3,#GO!", &listed).unwrap().0, "#GO!");
+    assert_has(&outcome(counter(""), "Voter,Vote|1,Ada|2,#REF!", &listed).unwrap().1, "`#REF!`");
+    assert_eq!(plain("", "Party,Votes|#Zukunft!,5|Blue,4").unwrap().0, "#Zukunft!");
+}
+
+#[test]
+fn positions_on_a_list_may_be_ordinals() {
+    let read = |heading: &str, [third, first, second]: [&str; 3]| {
+        let people = read_labels(format!("Name,List,{heading}\nAda,Red,{third}\nZoe,Red,{first}\nMax,Red,{second}").as_bytes());
+        people.map(|people| people.into_iter().map(|person| person.name).collect::<Vec<_>>()).map_err(|error| error.to_string())
+    };
+    for positions in [["3rd", "1st", "2nd"], ["#3", "#1", "#2"], ["third", "first", "second"]] {
+        assert_eq!(read("Position", positions).unwrap(), ["Zoe", "Max", "Ada"]);
+        assert_has(&read("Rank", positions).unwrap_err(), "puts a list in another order");
+    }
+    assert_has(&read("List position", ["III", "I", "II"]).unwrap_err(), "this row needs a number there");
+    assert_eq!(read("Position", ["Nurse", "Cook", "Clerk"]).unwrap(), ["Ada", "Zoe", "Max"]);
+}
+
+#[test]
+fn namesakes_who_differ_in_a_number_are_not_sent_to_be_added_up() {
+    let text = "Party,No.,First name,Last name,Votes\nRed,1,Jo,Lee,28\nRed,2,Jo,Lee,30\nRed,3,Ada,Lark,50\nBlue,1,Cyd,Reed,9";
+    assert_has(
+        &advice("method = 'dhondt'\nballot = 'people'\n[lists]\norder = 'votes'", text),
+        "`position` if these are different people",
+    );
 }
 
 #[test]
@@ -652,6 +720,8 @@ fn choices_that_hardly_repeat_are_not_taken_for_voters() {
     ] {
         assert_eq!(plain("", text).unwrap().0, "Ada", "{text}");
     }
+    let pairs = r#"Date,Board|2026-05-01,"Ada, Bob"|2026-05-01,"Bob, Cyd"|2026-05-02,"Ada, Cyd"|2026-05-02,"Ada, Dan""#;
+    assert_eq!(plain("method = 'approval'", pairs).unwrap().0, "Ada");
     let ticked = r#"Board members,Network ID|"Ada, Bob",x1|"Ada, Cyd",x1|Ada,x2|Bob,x3"#;
     assert_eq!(plain("method = 'approval'", ticked).unwrap().0, "Ada");
 }
@@ -678,7 +748,7 @@ fn totals_that_may_be_voters_get_a_note_whose_advice_works() {
 fn candidates_that_only_an_unread_column_has_do_not_leave_every_ballot_blank() {
     let listed = ReadOptions { candidates: names(&["Monday", "Tuesday"]), ..ReadOptions::default() };
     let refusal = outcome(counter(""), "Company,Preferred date|Acme,Monday|Bolt,Tuesday|Corex,Tuesday", &listed).unwrap_err();
-    assert_has(&refusal, "among these columns: `Preferred date`");
+    assert_has(&refusal, "their answers may be in `Preferred date`");
 }
 
 #[test]
@@ -696,6 +766,7 @@ fn several_names_in_a_cell_do_not_become_one_candidate() {
         "Vote,Count|Ada > Bob,5|Bob > Ada,3",
         "Voter,Vote|1,Ada > Bob|2,Ada > Bob|3,Ada > Cyd",
         "Voter,Vote|1,Ada > Bob > Cyd|2,Ada > Bob > Cyd|3,Ada",
+        "Voter,Vote|1,Ada > Bob;Cyd|2,Ada > Bob;Cyd|3,Bob;Ada > Cyd",
     ] {
         assert_has(&plain("method = 'instant-runoff'", text).unwrap_err(), "looks like a whole ranking");
     }

@@ -1,11 +1,10 @@
 //! Makes a new question and its own rules fit each other, as a gateway does. It needs the feature `rules-files`.
 
 use voting_core::count::bylaws::{Bylaws, Flaw};
-use voting_core::count::internal::check_omitted;
 use voting_core::count::{BallotForm, CountMethodId, Thresholds};
 use voting_core::declared::is_beyond_casting_vote;
 use voting_core::election::MAX_SCORE;
-use voting_core::formats::rules::{RulesFile, check_labels};
+use voting_core::formats::rules::{RulesFile, check_labels, check_values};
 
 use crate::full::NewContest;
 use crate::published_labels::drop_unneeded;
@@ -68,7 +67,7 @@ pub fn fitted(contest: &mut NewContest, file: &RulesFile, venue: Venue) -> Resul
     if is_complete {
         check_labels(&bylaws, &names)?;
     } else {
-        check_omitted(&bylaws)?;
+        check_values(&bylaws)?;
     }
     // Labels are public for good.
     drop_unneeded(&mut bylaws, &names);

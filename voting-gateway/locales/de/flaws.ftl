@@ -150,6 +150,7 @@ flaw-no-key = Diesen Schlüssel gibt es nicht. Möglich sind hier: { $keys }.
 flaw-no-key-in-table = Diesen Schlüssel gibt es nicht. Möglich sind hier: { $keys }. In TOML muss ein Schlüssel, der für die ganze Frage gilt, über der ersten [Tabelle] stehen.
 flaw-no-key-near = Diesen Schlüssel gibt es nicht. Meinten Sie „{ $near }“?
 flaw-no-key-write = Diesen Schlüssel gibt es nicht. Schreiben Sie { $example }.
+flaw-formula-error = Bei { $name } steht unter „{ $label }“ der Tabellenfehler „{ $value }“. Tragen Sie den richtigen Wert ein, oder lassen Sie das Feld leer.
 flaw-slipped = „{ $label }“ sieht wie eine Einstellung aus, ist hier aber ein Merkmal einer einzelnen Person, das keine Regel verwendet. Setzen Sie es über das erste [[candidates]], oder entfernen Sie es.
 
 ## Tables of labels

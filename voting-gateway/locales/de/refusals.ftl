@@ -245,6 +245,7 @@ reason-table-encoding = Die Zeichenkodierung der Datei ist unbekannt. Speichern 
 reason-table-open-quote = Ein Anführungszeichen in Zeile { $line } wird nicht geschlossen.
 reason-table-protected = Die Arbeitsmappe ist mit einem Passwort geschützt. Speichern Sie sie ohne Passwort.
 reason-table-too-large = Die Tabelle ist zu groß. Kopieren Sie die Zeilen und Spalten, die Sie brauchen, in eine neue Arbeitsmappe.
+reason-table-uncalculated = Eine Formel in Zeile { $row } wurde nie berechnet. Öffnen Sie die Arbeitsmappe in einer Tabellenkalkulation, und speichern Sie sie.
 reason-table-damaged = Die Arbeitsmappe lässt sich nicht lesen. Öffnen Sie sie, und speichern Sie sie noch einmal.
 
 ## Codes for which the pages have no text. Each replaces the `detail`, so a code whose `detail` names a culprit does not belong here.

@@ -127,6 +127,8 @@ fn unreadable(error: &TableError) -> Problem {
             .translated("reason-table-open-quote", &[("line", &line.to_string())]),
         TableError::OtherFile(_) => refused(Code::UnreadableFile, "reason-no-table"),
         TableError::Protected => refused(Code::UnreadableFile, "reason-table-protected"),
+        TableError::Uncalculated { row } => Problem::new(Code::UnreadableFile, error.to_string())
+            .translated("reason-table-uncalculated", &[("row", &row.to_string())]),
         TableError::Unpacked | TableError::Cells => refused(Code::UnreadableFile, "reason-table-too-large"),
         _ => refused(Code::UnreadableFile, "reason-table-damaged"),
     }
@@ -140,5 +142,6 @@ mod tests {
     fn an_unreadable_list_is_refused_in_german_too() {
         let problem = unreadable(&TableError::OpenQuote { line: 7 });
         assert_eq!(problem.sentences()["de"], "Ein Anführungszeichen in Zeile 7 wird nicht geschlossen.");
+        assert!(unreadable(&TableError::Uncalculated { row: 3 }).sentences()["de"].starts_with("Eine Formel in Zeile 3"));
     }
 }

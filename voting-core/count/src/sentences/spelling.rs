@@ -4,7 +4,7 @@ use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
 
 use crate::question::{Meaning, meaning};
-use crate::text::is_garbled;
+use crate::text::{is_garbled, without_entities};
 
 /// Shorter words are codes, such as `F` and `M`, which differ by one letter on purpose.
 const MIN_LETTERS: usize = 3;
@@ -25,7 +25,7 @@ pub(super) struct Spelling {
 
 impl Spelling {
     pub(super) fn of(value: &str) -> Self {
-        let ascii = value.chars().filter(char::is_ascii_alphanumeric).map(|c| c.to_ascii_lowercase()).collect();
+        let ascii = without_entities(value).chars().filter(char::is_ascii_alphanumeric).map(|c| c.to_ascii_lowercase()).collect();
         // A garbled `Š` looks like the Norwegian word once its no-break space is tidied.
         Self { words: words(value), is_garbled: is_garbled(value) || value.contains("Å "), ascii }
     }

@@ -43,6 +43,8 @@ pub enum Advice {
     NameCandidateColumns,
     /// Name the columns of ranks.
     NameRankColumns,
+    /// Name one of these columns as the only one of ranks.
+    ChooseColumn(Vec<String>),
     /// Name the columns of candidates or of ranks, among these headings.
     NameColumns(Vec<String>),
     /// Name the column with the number of ballots.
@@ -101,6 +103,7 @@ impl fmt::Display for Advice {
             }
             Self::MergeNames => f.write_str("if they are one, list the candidates"),
             Self::NameCandidateColumns => f.write_str("name the columns that have candidates"),
+            Self::ChooseColumn(columns) => write!(f, "name the column with the voters' choices: {}", listed(columns)),
             Self::NameRankColumns => f.write_str("name the columns that have the votes"),
             Self::NameColumns(headings) => write!(f, "name the columns of candidates or of ranks: {}", listed(headings)),
             Self::NameWeightColumn => f.write_str("name the column with the number of votes"),

@@ -24,6 +24,8 @@ pub struct ReadError {
     /// For an ambiguous file, the values that resolve it: names of columns, sheets or contests.
     pub choices: Vec<String>,
     pub(super) is_in_workbook: bool,
+    /// Whether it is a table whose layout was not found. Its `format` then says only that it is a table.
+    pub(super) lacks_layout: bool,
     /// Whether no other reading of the file may be tried.
     pub(crate) is_final: bool,
 }
@@ -56,6 +58,7 @@ impl ReadError {
             advice: advice.into(),
             choices: Vec::new(),
             is_in_workbook: false,
+            lacks_layout: false,
             is_final: false,
         }
     }
@@ -96,7 +99,14 @@ impl ReadError {
     /// Describes the detected format, if any.
     #[must_use]
     pub fn describe_format(&self) -> Option<String> {
+        if self.lacks_layout {
+            return Some(if self.is_in_workbook { "a workbook" } else { "CSV" }.to_owned());
+        }
         self.format.map(|format| describe(format, self.is_in_workbook))
+    }
+
+    pub(super) fn without_layout(self) -> Self {
+        Self { lacks_layout: true, ..self.with_format(Format::CsvCandidates) }
     }
 
     pub(super) fn into_final(self) -> Self {

@@ -91,6 +91,10 @@ pub(super) fn decode_error(error: TableError) -> ReadError {
         }
         TableError::OtherFile(what) => ReadError::new(Reason::Unknown, format_args!("this is {what}, not a ballot file"), next),
         TableError::NotText => ReadError::new(Reason::Unknown, "this file is neither text nor a workbook", next),
+        TableError::Uncalculated { row } => {
+            let next = "open the workbook in a spreadsheet program, and save it";
+            ReadError::new(Reason::Wrong, "a formula was never calculated", next).at(row)
+        }
         other => ReadError::new(Reason::Wrong, other, next),
     }
 }

@@ -7,7 +7,7 @@ use std::collections::HashMap;
 use unicode_normalization::UnicodeNormalization as _;
 use unicode_normalization::char::is_combining_mark;
 use voting_count::internal::SharedSort as _;
-use voting_count::text::{distinct_part, is_garbled, text_of_cell, tidied};
+use voting_count::text::{distinct_part, is_formula_error, is_garbled, text_of_cell, tidied};
 use voting_count::{MAX_OPTIONS, MAX_TITLE_BYTES};
 
 use super::answers::{has_two_meanings, side};
@@ -93,6 +93,9 @@ impl Names {
         }
         let key = key(&name);
         let exact = self.by_key.get(&key).copied();
+        if !self.is_fixed && line > 0 {
+            check_not_an_error(&name, line)?;
+        }
         // A word such as `Spoilt` needs an index even if it is not listed, until `without_non_votes` gives it its meaning.
         let must_be_listed = self.is_fixed && (non_vote(&name).is_none() || has_two_meanings(&name));
         let guessed = if exact.is_none() && must_be_listed { self.unique_near_match(&key) } else { None };
@@ -243,6 +246,15 @@ struct DisplayName {
     name: String,
     /// The first line with this spelling; 0 for a listed name.
     line: u64,
+}
+
+/// Refuses what a failed formula has left in place of a name.
+pub(super) fn check_not_an_error(name: &str, line: u64) -> Result<(), ReadError> {
+    if !is_formula_error(name) {
+        return Ok(());
+    }
+    let what = format_args!("`{name}` looks like a formula error rather than a name");
+    Err(ReadError::new(Reason::Wrong, what, Advice::NameCandidatesOrCorrect).at(line))
 }
 
 /// Returns a name's comparison key, which ignores case, invisible characters and full stops.

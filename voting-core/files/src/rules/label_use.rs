@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use voting_count::bylaws::{Bylaws, Flaw, Labelled, Limit, Lists, TieStep};
 use voting_count::internal::{Cause, Message, check_omitted, is_omitted};
-use voting_count::text::join_with_and;
+use voting_count::text::{is_formula_error, join_with_and};
 
 use super::RulesFile;
 use super::spellings::{foreign_list_label, key, labels_of_rules, used_labels};
@@ -20,10 +20,10 @@ const MAX_LISTED: usize = 10;
 ///
 /// # Errors
 /// A [`Flaw`] if a condition's `only` or `except` selects nobody, if a maximum is for nobody, if a rule's label is misspelt, or if a
-/// step for ties would compare numbers with dates. Also if a rule needs a value that was omitted.
+/// step for ties would compare numbers with dates. Also as for [`check_values`].
 #[doc(hidden)]
 pub fn check_labels(bylaws: &Bylaws, options: &[String]) -> Result<(), Flaw> {
-    check_omitted(bylaws)?;
+    check_values(bylaws)?;
     for (at, condition) in bylaws.conditions.iter().enumerate() {
         for (field, items) in [("only", &condition.only), ("except", &condition.except)] {
             let Some(first) = items.first() else { continue };
@@ -73,6 +73,26 @@ pub fn drop_unused_labels(bylaws: &mut Bylaws) {
     for candidate in &mut bylaws.candidates {
         candidate.labels.retain(|label, _| needed.contains(label));
     }
+}
+
+/// The part of [`check_labels`] that holds even before all candidates are known.
+///
+/// # Errors
+/// A [`Flaw`] if a rule needs a value that was omitted, or in whose place a spreadsheet has left an error.
+#[doc(hidden)]
+pub fn check_values(bylaws: &Bylaws) -> Result<(), Flaw> {
+    check_omitted(bylaws)?;
+    for label in used_labels(bylaws) {
+        for (at, candidate) in bylaws.candidates.iter().enumerate() {
+            if let Some(value) = candidate.get(&label)
+                && is_formula_error(value)
+            {
+                let cause = message!("flaw-formula-error").with("label", &label).with("name", &candidate.name).with("value", value);
+                return Err(Flaw::of(format!("candidates[{at}]"), cause));
+            }
+        }
+    }
+    Ok(())
 }
 
 impl RulesFile {

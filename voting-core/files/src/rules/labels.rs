@@ -9,7 +9,7 @@ use voting_count::{MAX_OPTIONS, MAX_TITLE_BYTES};
 
 use super::spellings::{Spellings, key};
 use super::{RulesFileError, dates};
-use crate::ballots::people::headings::position_column;
+use crate::ballots::people::headings::{position_column, position_in};
 use crate::ballots::people::{MAX_COLUMNS, MAX_TITLE_ROWS, by_position, list_column, name_columns, names_a_person, note_on_order};
 use crate::ballots::{Account, Note, ReadError, Reason, check_formatting};
 use crate::blt::clip;
@@ -108,8 +108,7 @@ fn check_row_order(head: Row<'_>, rows: &[Row<'_>]) -> Result<(), ReadError> {
     for (column, heading) in head.cells().enumerate() {
         let text = heading.to_lowercase();
         // Higher numbers identify people, and do not place them.
-        let place =
-            |row: &Row<'_>| row.cell(column).trim_end_matches('.').parse::<usize>().ok().filter(|place| *place <= rows.len());
+        let place = |row: &Row<'_>| position_in(row.cell(column)).filter(|place| *place <= rows.len() as u64);
         let is_named = text == "#" || text.split([' ', '.', '-']).any(|word| ORDERS.contains(&word));
         if !is_named || neighbours.iter().any(|(above, row)| place(above).is_none() || place(row).is_none()) {
             continue;

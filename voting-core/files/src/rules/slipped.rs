@@ -56,9 +56,15 @@ impl Suspect {
         let Some(Value::Array(candidates)) = keys.get("candidates") else { return Vec::new() };
         let mut suspects = Vec::new();
         for setting in SETTINGS {
-            let mut holders = candidates.iter().enumerate().filter_map(|(at, labels)| Some((at, labels.get(setting)?)));
-            if let (Some((candidate, value)), None) = (holders.next(), holders.next()) {
-                suspects.push(Self { candidate, label: setting.to_owned(), is_nested: value.is_array() || value.is_object() });
+            let mut holders = Vec::new();
+            for (candidate, labels) in candidates.iter().enumerate() {
+                let mut labels = labels.as_object().into_iter().flatten();
+                if let Some((label, value)) = labels.find(|(label, _)| label.trim().eq_ignore_ascii_case(setting)) {
+                    holders.push(Self { candidate, label: label.clone(), is_nested: value.is_array() || value.is_object() });
+                }
+            }
+            if holders.len() == 1 {
+                suspects.append(&mut holders);
             }
         }
         suspects
@@ -71,7 +77,7 @@ impl Suspect {
 
     /// Refuses it unless a rule goes by this label.
     pub(super) fn check_use(&self, bylaws: &Bylaws) -> Result<(), RulesFileError> {
-        let is_used = used_labels(bylaws).iter().any(|label| key(label) == self.label);
+        let is_used = used_labels(bylaws).iter().any(|label| key(label) == key(&self.label));
         if is_used { Ok(()) } else { Err(self.refusal()) }
     }
 

@@ -51,6 +51,8 @@ pub struct Table {
     struck: Vec<usize>,
     /// The same for those in which a run of text is.
     corrected: Vec<usize>,
+    /// The row of the first formula that has no result, from 1.
+    uncalculated: Option<u64>,
 }
 
 /// A row's line number and the index of its first cell.
@@ -96,6 +98,12 @@ pub enum TableError {
     /// A damaged or unsupported workbook.
     #[error("the workbook cannot be read ({0}): open it and save it again")]
     Damaged(String),
+    /// A formula has no stored result, as when a script wrote it.
+    #[error("a formula in row {row} was never calculated: open the workbook in a spreadsheet program, and save it")]
+    Uncalculated {
+        /// The row, from 1.
+        row: u64,
+    },
     /// The workbook exceeds [`MAX_UNPACKED_BYTES`].
     #[error("the workbook unpacks to more than {} MiB, which is the limit: copy the columns you need into a new workbook", MAX_UNPACKED_BYTES >> 20)]
     Unpacked,
@@ -145,7 +153,19 @@ impl Table {
     /// # Errors
     /// [`TableError`], also if the file is not a workbook.
     pub fn sheets(bytes: &[u8]) -> Result<Vec<(String, Self)>, TableError> {
-        Workbook::open(bytes)?.sheets()
+        let sheets = Workbook::open(bytes)?.sheets()?;
+        for (_, table) in &sheets {
+            table.check_formulas()?;
+        }
+        Ok(sheets)
+    }
+
+    /// Refuses a formula without its result, whose cell would pass for an empty one.
+    pub(crate) const fn check_formulas(&self) -> Result<(), TableError> {
+        match self.uncalculated {
+            Some(row) => Err(TableError::Uncalculated { row }),
+            None => Ok(()),
+        }
     }
 
     /// Returns the encoding's name if it had to be guessed.

@@ -39,7 +39,7 @@ impl Sheet {
             let read = looks.and_then(|looks| {
                 let is_formatting_lost = looks.is_none();
                 let table = book.read(&name, looks)?;
-                book.check_formulas(&name)?;
+                table.check_formulas()?;
                 Ok((is_formatting_lost, table))
             });
             let sheet = Self { name, is_hidden, ..Self::default() };

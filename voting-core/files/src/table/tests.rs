@@ -219,6 +219,18 @@ mod sheets {
     }
 
     #[test]
+    fn a_formula_in_an_ods_file_needs_a_result_even_if_that_is_empty() {
+        let read = |result: &str| {
+            let text = r#"<table:table-cell office:value-type="string"><text:p>Ada</text:p></table:table-cell>"#;
+            let above = format!(r#"<table:table-row table:number-rows-repeated="2">{text}</table:table-row>"#);
+            let formula = format!(r#"<table:table-cell table:formula="of:=[.A1]">{result}</table:table-cell>"#);
+            Table::read(&crate::workbooks::ods_of(&format!("{above}<table:table-row>{text}{formula}</table:table-row>")), None)
+        };
+        assert_eq!(read(""), Err(TableError::Uncalculated { row: 3 }));
+        assert_eq!(read("<text:p/>").unwrap().rows().len(), 3);
+    }
+
+    #[test]
     fn an_ods_file_is_read_as_displayed() {
         let number = |value: u32, text: &str, more: &str| {
             format!(

@@ -30,9 +30,8 @@ pub(super) fn kind(bytes: &[u8]) -> Option<Kind> {
 
 /// Reads the first non-empty sheet.
 pub(super) fn read(bytes: &[u8], kind: Kind) -> Result<Table, TableError> {
-    let mut book = Book::open(bytes, kind)?;
-    let Some((name, table)) = book.sheets(1)?.pop() else { return Ok(Table::default()) };
-    book.check_formulas(&name)?;
+    let Some((_, table)) = Book::open(bytes, kind)?.sheets(1)?.pop() else { return Ok(Table::default()) };
+    table.check_formulas()?;
     Ok(table)
 }
 
@@ -65,14 +64,10 @@ impl<'a> Workbook<'a> {
         names.into_iter().filter(|(_, is_hidden)| *is_hidden).map(|(name, _)| name).collect()
     }
 
-    pub(crate) fn check_formulas(&mut self, sheet: &str) -> Result<(), TableError> {
-        self.book.check_formulas(sheet)
-    }
-
     /// Reads one sheet with its formatting. Returns `None` if that cannot be read.
     pub(crate) fn formatted_sheet(&mut self, name: &str) -> Option<Table> {
         let looks = self.book.formatting(self.bytes).ok()?.of(name).ok()??;
-        self.book.read(name, Some(looks)).ok()
+        self.book.cells(name, Some(looks)).ok().map(|(table, _)| table)
     }
 }
 
@@ -82,7 +77,8 @@ pub(super) enum Book<'a> {
     Xlsb(Box<Xlsb<AnyFile<'a>>>),
     /// With the look of each style that has been met.
     Xlsx(Box<Xlsx<AnyFile<'a>>>, HashMap<usize, Look>),
-    Ods(Box<Ods<AnyFile<'a>>>),
+    /// With the row of each sheet's first formula that has no result.
+    Ods(Box<Ods<AnyFile<'a>>>, HashMap<String, u64>),
 }
 
 /// The source of the looks of a workbook's sheets.
@@ -136,7 +132,7 @@ impl<'a> Book<'a> {
             calamine::OdsError::InvalidMime(_) => TableError::OtherFile("a text document"),
             error => damaged(error),
         })?;
-        Ok(Self::Ods(Box::new(book)))
+        Ok(Self::Ods(Box::new(book), ods::uncalculated_rows(&mut archive)?))
     }
 
     /// Reads up to `wanted` non-empty sheets. Omits hidden ones if several sheets are wanted and any is visible.
@@ -148,7 +144,7 @@ impl<'a> Book<'a> {
         let mut sheets = Vec::new();
         for (name, _) in names {
             let table = self.read(&name, None)?;
-            if !table.rows.is_empty() {
+            if !table.rows.is_empty() || table.check_formulas().is_err() {
                 sheets.push((name, table));
             }
             if sheets.len() == wanted {
@@ -164,7 +160,7 @@ impl<'a> Book<'a> {
         Ok(match self {
             Self::Xls(_) => Formatting::Read(xls::read(bytes).unwrap_or_default()),
             Self::Xlsb(_) => Formatting::Read(HashMap::new()),
-            Self::Ods(_) => Formatting::Read(ods::read(&mut archive()?)?),
+            Self::Ods(..) => Formatting::Read(ods::read(&mut archive()?)?),
             Self::Xlsx(..) => {
                 let mut archive = archive()?;
                 let index = xlsx::Index::read(&mut archive)?;
@@ -179,7 +175,7 @@ impl<'a> Book<'a> {
             Self::Xls(book) => book.sheets_metadata(),
             Self::Xlsb(book) => book.sheets_metadata(),
             Self::Xlsx(book, _) => book.sheets_metadata(),
-            Self::Ods(book) => book.sheets_metadata(),
+            Self::Ods(book, _) => book.sheets_metadata(),
         };
         let mut names = Vec::new();
         for is_hidden in [false, true] {
@@ -192,39 +188,37 @@ impl<'a> Book<'a> {
         names
     }
 
-    /// Refuses a formula without its result, as scripts write them. Its cell would pass for an empty one.
-    pub(super) fn check_formulas(&mut self, sheet: &str) -> Result<(), TableError> {
-        let Self::Xlsx(book, _) = self else { return Ok(()) };
-        let mut cells = match book.worksheet_cells_reader(sheet) {
-            Err(calamine::XlsxError::NotAWorksheet(_)) => return Ok(()),
-            cells => cells.map_err(damaged)?,
-        };
-        while let Some(cell) = cells.next_cell_with_formula_metadata().map_err(damaged)? {
-            if cell.formula.is_some() && cell.value == DataRef::Empty {
-                return Err(damaged(format_args!("a formula in row {} was never calculated", u64::from(cell.pos.0) + 1)));
-            }
-        }
-        Ok(())
-    }
-
     /// Reads a sheet. Without `looks`, all formatting is ignored.
     pub(super) fn read(&mut self, name: &str, looks: Option<Looks>) -> Result<Table, TableError> {
+        let (table, has_empty_cells) = self.cells(name, looks)?;
+        let uncalculated = match self {
+            Self::Xlsx(book, _) if has_empty_cells => uncalculated_row(book, name)?,
+            Self::Ods(_, rows) => rows.get(name).copied(),
+            _ => None,
+        };
+        Ok(Table { uncalculated, ..table })
+    }
+
+    /// Reads a sheet's cells. Also returns whether an `.xlsx` file lists one without a value, which may be a formula.
+    fn cells(&mut self, name: &str, looks: Option<Looks>) -> Result<(Table, bool), TableError> {
+        let mut has_empty_cells = false;
         let is_formatted = looks.is_some();
         let Looks { hidden, cells: looks } = looks.unwrap_or_default();
         let table = match self {
             Self::Xls(book) => of_range(&book.worksheet_range(name).map_err(damaged)?, &looks),
-            Self::Ods(book) => of_range(&book.worksheet_range(name).map_err(damaged)?, &looks),
+            Self::Ods(book, _) => of_range(&book.worksheet_range(name).map_err(damaged)?, &looks),
             Self::Xlsb(book) => {
                 let mut cells = book.worksheet_cells_reader(name).map_err(damaged)?;
                 fill(|| Ok(cells.next_cell().map_err(damaged)?.map(|cell| Shown::of_ref(&cell, None))))
             }
             Self::Xlsx(book, styles) => {
                 let mut cells = match book.worksheet_cells_reader(name) {
-                    Err(calamine::XlsxError::NotAWorksheet(_)) => return Ok(Table::default()), // a diagram
+                    Err(calamine::XlsxError::NotAWorksheet(_)) => return Ok((Table::default(), false)), // a diagram
                     cells => cells.map_err(damaged)?,
                 };
                 fill(|| {
                     let Some((cell, id)) = cells.next_cell_with_style_id().map_err(damaged)? else { return Ok(None) };
+                    has_empty_cells |= *cell.get_value() == DataRef::Empty;
                     let style = cells.styles().get(id).filter(|_| is_formatted);
                     let look = style.map(|style| &*styles.entry(id).or_insert_with(|| look_of(style)));
                     let mut shown = Shown::of_ref(&cell, look);
@@ -236,8 +230,19 @@ impl<'a> Book<'a> {
                 })
             }
         }?;
-        Ok(Table { hidden, ..table })
+        Ok((Table { hidden, ..table }, has_empty_cells))
     }
+}
+
+/// Returns the row of the first formula that has no result. The library gives a cell's formula or its style, but not both.
+fn uncalculated_row(book: &mut Xlsx<AnyFile<'_>>, sheet: &str) -> Result<Option<u64>, TableError> {
+    let mut cells = book.worksheet_cells_reader(sheet).map_err(damaged)?;
+    while let Some(cell) = cells.next_cell_with_formula_metadata().map_err(damaged)? {
+        if cell.formula.is_some() && cell.value == DataRef::Empty {
+            return Ok(Some(u64::from(cell.pos.0) + 1));
+        }
+    }
+    Ok(None)
 }
 
 fn look_of(style: &calamine::Style) -> Look {

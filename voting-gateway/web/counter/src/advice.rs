@@ -67,6 +67,7 @@ impl From<Advice> for PageAdvice {
             Advice::NameCandidatesOrRearrange
             | Advice::NameCandidateColumns
             | Advice::NameRankColumns
+            | Advice::ChooseColumn(_)
             | Advice::ChooseOtherContest => Self::TidyColumns,
             other => Self::Text { text: sentence(&other.to_string()) },
         }

@@ -67,7 +67,14 @@ pub(super) fn read_text(input: &mut Input<'_>, options: &ReadOptions, meanings: 
 
 fn read(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions, meanings: &Meanings) -> Result<BallotFile, ReadError> {
     let format = if meanings.are_answers { Format::CsvAnswersPerCandidate } else { plan.format(options) };
-    read_by(sheet, plan, options, meanings).map_err(|error| error.with_format(format))
+    let file = read_by(sheet, plan, options, meanings).map_err(|error| error.with_format(format))?;
+    if options.candidates.is_empty() {
+        // The names in cells have been checked, but not those in headings.
+        for name in &file.candidates {
+            super::names::check_not_an_error(name, plan.head_line).map_err(|error| error.with_format(format))?;
+        }
+    }
+    Ok(file)
 }
 
 fn plan_for(sheet: &mut Sheet<'_, '_>, options: &ReadOptions, meanings: &Meanings) -> Result<Plan, ReadError> {
@@ -79,7 +86,7 @@ fn plan_for(sheet: &mut Sheet<'_, '_>, options: &ReadOptions, meanings: &Meaning
     if first.is_empty() {
         return Err(ReadError::new(Reason::Unknown, "the file is empty", "check that it is the right file"));
     }
-    plan(&first, options, meanings).map_err(|error| error.with_format(Format::CsvCandidates))
+    plan(&first, options, meanings).map_err(ReadError::without_layout)
 }
 
 /// Whether a row of totals with this name would be taken for a summary, or refused, unless the candidates are listed.

@@ -88,7 +88,8 @@ impl<'a> CellIndex<'a> {
                         None => parts(text, separator, &alone, &names),
                     };
                     let is_unsplit = !is_whole && parts == [text];
-                    if is_unsplit && lists.is_ranking(text, is_ranked) {
+                    let is_ranking = |part: &&str| lists.is_ranking(part, is_ranked) && !names.knows(part);
+                    if !is_whole && parts.iter().any(is_ranking) {
                         let what = format!("`{}` looks like a whole ranking", clip(text));
                         return Err(ReadError::ambiguous(Setting::Candidates, what, Advice::SplitOrNameCandidates).at(line));
                     }

@@ -532,6 +532,9 @@ impl Table<'_> {
             return Ok(());
         }
         let texts: Vec<usize> = self.open_columns().filter(|column| self.stats(*column).has_texts()).collect();
+        if texts.is_empty() {
+            self.check_not_weights(only)?;
+        }
         let mut what = format!("`{name}` could be the only candidate, or a question whose answers are in the cells below");
         let mut advice = Advice::CandidatesOrRanks(self.labels(&[only]));
         if let [names] = texts[..] {
@@ -609,9 +612,9 @@ impl Table<'_> {
                 let next = Advice::NameColumns(self.head.names.clone());
                 Err(ReadError::ambiguous(Setting::CandidateColumns, what, next).at(self.head.line.max(1)))
             }
-            several if several.iter().any(|column| self.has_user_names(*column)) => {
+            several if self.may_include_voters(several) => {
                 let what = format!("{} could each say whom the votes are for", listed(&self.labels(several)));
-                Err(ReadError::ambiguous(Setting::RankColumns, what, Advice::NameRankColumns).at(self.head.line))
+                Err(ReadError::ambiguous(Setting::RankColumns, what, Advice::ChooseColumn(self.labels(several))).at(self.head.line))
             }
             several => {
                 let names: Vec<String> = several.iter().map(|column| self.name(*column).to_owned()).collect();

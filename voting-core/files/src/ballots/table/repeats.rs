@@ -208,7 +208,14 @@ impl<'a> Repeats<'a> {
             for row in self.split_by(column, &places).into_iter().flatten() {
                 contests.insert(&self.texts[row.cells[column]], row.line);
             }
-            if let Some(refusal) = contests.refusal(self.columns[column].heading) {
+            let heading = self.columns[column].heading;
+            let refusal = if matches!(self.kind, Kind::People) && is_a_row_detail(heading) {
+                let advice = "call the column `position` if these are different people, or `station` to add up their votes";
+                contests.error(heading, "beside the same name", Reason::Wrong, advice.into())
+            } else {
+                contests.refusal(heading)
+            };
+            if let Some(refusal) = refusal {
                 return Err(refusal);
             }
         }

@@ -33,6 +33,7 @@ pub(crate) struct Chosen {
 pub(crate) fn choose_sheet(bytes: &[u8], options: &ReadOptions, meanings: &Meanings) -> Result<Chosen, ReadError> {
     let mut book = Workbook::open(bytes).map_err(decode_error)?;
     let (name, table, mut notes) = find_sheet(&mut book, options, meanings)?;
+    table.check_formulas().map_err(|error| decode_error(error).in_workbook())?;
     let plan = plan_for(&mut Sheet::Workbook(&table), options, meanings);
     notes.extend(check_votes(&mut book, &name, plan.as_ref().ok()).map_err(ReadError::in_workbook)?);
     Ok(Chosen { table, plan, notes })
@@ -43,9 +44,8 @@ pub(crate) fn check_formatting(book: &mut Workbook<'_>, sheet: &str) -> Result<V
     check_votes(book, sheet, None)
 }
 
-/// Refuses votes that are struck through or not calculated, and names hidden rows. A filter hides rows too, so that does not cancel them.
+/// Refuses votes that are struck through, and names hidden rows. A filter hides rows too, so that does not cancel them.
 fn check_votes(book: &mut Workbook<'_>, sheet: &str, plan: Option<&Plan>) -> Result<Vec<Note>, ReadError> {
-    book.check_formulas(sheet).map_err(decode_error)?;
     // The votes come from the plain reading, because a number's format may round it or add letters.
     let Some(table) = book.formatted_sheet(sheet) else {
         return Ok(vec![Note("the formatting cannot be read, so any hidden or struck-through rows are counted".to_owned())]);
@@ -137,7 +137,7 @@ fn find_sheet(
     for (other, table) in tables.iter().enumerate() {
         // No fault may hand the count to another sheet.
         let is_left_out = other != at && !readable[other] && is_only_notes(table, &tables[at]);
-        if !is_left_out {
+        if !is_left_out || table.check_formulas().is_err() {
             found.push(names[other].clone());
         }
     }

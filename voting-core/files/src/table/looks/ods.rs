@@ -24,6 +24,30 @@ pub(in crate::table) fn read(archive: &mut Archive<'_>) -> Result<HashMap<String
     Ok(reader.sheets)
 }
 
+/// Returns the row of each sheet's first formula that has no result. LibreOffice writes an empty result as an empty paragraph.
+pub(in crate::table) fn uncalculated_rows(archive: &mut Archive<'_>) -> Result<HashMap<String, u64>, TableError> {
+    let mut found = HashMap::new();
+    let mut sheet = String::new();
+    let mut rows = 1..1_u64;
+    let mut lacks_result = false;
+    walk(archive, "content.xml", |node| match node {
+        Node::Open("table", tag) => {
+            sheet = attribute(tag, "name").unwrap_or_default().into_owned();
+            rows = 1..1;
+        }
+        Node::Open("table-row", tag) => {
+            rows = rows.end..rows.end.saturating_add(number(tag, "number-rows-repeated").unwrap_or(1));
+        }
+        Node::Open("table-cell", tag) => {
+            lacks_result = attribute(tag, "formula").is_some() && attribute(tag, "value-type").is_none();
+        }
+        Node::Open("p", _) => lacks_result = false,
+        Node::Close("table-cell") if lacks_result && !found.contains_key(&sheet) => _ = found.insert(sheet.clone(), rows.start),
+        _ => {}
+    })?;
+    Ok(found)
+}
+
 /// The styles that strike text through.
 #[derive(Default)]
 struct Styles {

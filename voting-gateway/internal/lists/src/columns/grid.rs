@@ -5,12 +5,13 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use voting_core::formats::table::{MAX_CELLS, Row, Sheet, TableError};
+use voting_core::text::is_formula_error;
 
 use super::Field;
 use super::assign::{INSPECTED_CELLS, assign};
 use super::guess::guess;
 use super::layout::{MAX_COLUMNS, headings};
-use super::leftovers::{cleaned, has_decimals, is_error};
+use super::leftovers::{cleaned, has_decimals};
 use super::words::{folded, joined};
 use crate::issue::Place;
 
@@ -271,7 +272,7 @@ impl<'a> Record<'a> {
     /// The values of a field, without what programs leave in cells.
     pub(super) fn all(self, field: Field) -> impl Iterator<Item = &'a str> {
         let value = move |at: &usize| cleaned(self.cell(*at), field, self.grid.columns[*at].has_decimals);
-        self.grid.columns_of(field).iter().map(value).filter(|value| !value.is_empty() && !is_error(value))
+        self.grid.columns_of(field).iter().map(value).filter(|value| !value.is_empty() && !is_formula_error(value))
     }
 
     pub(super) fn get(self, field: Field) -> &'a str {

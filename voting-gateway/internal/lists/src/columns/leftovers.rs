@@ -1,4 +1,4 @@
-//! What programs leave in cells: `NULL`, `1001.0`, `="0017"`, `#N/A`.
+//! What programs leave in cells: `NULL`, `1001.0`, `="0017"`.
 
 use super::Field;
 use super::words::is_digits;
@@ -42,14 +42,4 @@ fn decimals(cell: &str) -> Option<(&str, &str)> {
 
 fn is_zero(digits: &str) -> bool {
     digits.bytes().all(|digit| digit == b'0')
-}
-
-/// Whether a cell shows that a formula failed, in any language: `#N/A`, `#REF!`, `#NV`, `#¡VALOR!`, `Err:502`, `####`.
-pub(super) fn is_error(cell: &str) -> bool {
-    if let Some(code) = cell.strip_prefix("Err:").or_else(|| cell.strip_prefix("Fehler:")) {
-        return is_digits(code);
-    }
-    let Some(word) = cell.strip_prefix('#') else { return false };
-    let is_marked = word.ends_with(['!', '?']) || word.contains('/') || ["NV", "SAKNAS", "YOK", "ERROR"].contains(&word);
-    word.starts_with("##") || is_marked && word.starts_with(|c: char| c.is_uppercase() || matches!(c, '¡' | '¿'))
 }

@@ -3,12 +3,11 @@
 use std::collections::HashMap;
 
 use voting_core::election::MAX_WEIGHT;
-use voting_core::text::{check_paragraph, text_of_cell};
+use voting_core::text::{check_paragraph, is_formula_error, text_of_cell};
 pub use voting_gateway_base::text::one_line;
 
 use super::address::{self, Mailbox};
 use super::grid::Record;
-use super::leftovers::is_error;
 use super::weight::{Weight, scientific, without_unit};
 use super::words::{composed, joined};
 use super::{Field, language};
@@ -152,7 +151,8 @@ fn read(row: Record<'_>, decimal_mark: Option<char>) -> Result<RawVoter, Issue> 
         return Err(issue(Kind::ExtraCell, cell));
     }
     let is_needed = |field: Field| field != Field::Language && !field.is_repeatable();
-    if let Some((column, cell)) = row.columns().find(|(column, cell)| is_error(cell) && column.field.is_some_and(is_needed)) {
+    if let Some((column, cell)) = row.columns().find(|(column, cell)| is_formula_error(cell) && column.field.is_some_and(is_needed))
+    {
         return Err(issue(Kind::FormulaError, cell).with(&column.name));
     }
     let weight = Some(row.get(Field::Weight)).filter(|weight| !weight.is_empty());

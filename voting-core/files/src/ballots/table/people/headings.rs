@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::super::cells::whole;
 use super::super::sheet::is_fence;
-use super::super::vocabulary::{OUTCOMES, folded, is_share_word};
+use super::super::vocabulary::{OUTCOMES, folded, is_share_word, rank_in_words};
 use crate::ballots::ReadError;
 use crate::ballots::words::has_word;
 use crate::blt::clip;
@@ -219,12 +219,15 @@ pub(crate) fn list_column(head: Row<'_>, label: &str) -> Option<usize> {
 
 /// Returns the column with each person's place on their list. Without numbers, `Position` is a job.
 pub(crate) fn position_column(head: Row<'_>, rows: &[Row<'_>]) -> Option<usize> {
-    find(head, &POSITIONS).filter(|column| rows.iter().any(|row| position_in(row.cell(*column)).is_some()))
+    let column = find(head, &POSITIONS)?;
+    let may_be_a_job = !folded(head.cell(column)).contains("list");
+    let is_position = |cell: &str| if may_be_a_job { position_in(cell).is_some() } else { cell.contains(char::is_alphanumeric) };
+    rows.iter().any(|row| is_position(row.cell(column))).then_some(column)
 }
 
-/// Parses a position, which German writes with a full stop: `1.`
-fn position_in(cell: &str) -> Option<u64> {
-    whole(cell.strip_suffix('.').unwrap_or(cell))
+/// Parses a position: `1`, `1.` or `1st`.
+pub(crate) fn position_in(cell: &str) -> Option<u64> {
+    whole(cell.strip_suffix('.').unwrap_or(cell)).or_else(|| rank_in_words(cell))
 }
 
 /// Returns a column that tells namesakes apart.

@@ -15,6 +15,8 @@ use crate::blt::clip;
 
 /// Headings of those who often have several votes.
 const OWNERS: [&str; 3] = ["company", "owner", "shareholder"];
+/// With fewer rows, even the columns of a ranking may have no name in common.
+const ROWS_BEYOND_CHANCE: usize = 4;
 const BETWEEN_CHOICES: [char; 5] = [',', ';', '|', '>', '\n'];
 
 impl Table<'_> {
@@ -30,6 +32,21 @@ impl Table<'_> {
         if (0..self.kinds.len()).any(|column| column != users && self.may_have_choices(column, has_totals)) {
             self.kinds[users] = Heading::Voter;
         }
+    }
+
+    /// Whether one of several columns of names looks like the voters, so that they are hardly a ranking.
+    pub(super) fn may_include_voters(&self, columns: &[usize]) -> bool {
+        for &column in columns {
+            if self.has_user_names(column) {
+                return true;
+            }
+            let names: HashSet<&str> = self.filled(column).collect();
+            let mut elsewhere = columns.iter().filter(|other| **other != column).flat_map(|other| self.filled(*other));
+            if names.len() >= ROWS_BEYOND_CHANCE && self.may_have_voters(column) && !elsewhere.any(|name| names.contains(name)) {
+                return true;
+            }
+        }
+        false
     }
 
     /// Refuses to count names that hardly ever repeat, while a column that does repeat stays unread. What looks like totals gets a note.
@@ -51,7 +68,7 @@ impl Table<'_> {
             ))));
         }
         let what = format!(
-            "`{}` could have the candidates, or the voters, whose answers are then among these columns: {}",
+            "`{}` may list the candidates or the voters; if it lists the voters, their answers may be in {}",
             clip(self.name(names)),
             listed(&self.labels(&answers))
         );
@@ -61,9 +78,20 @@ impl Table<'_> {
             let advice = Advice::NameCandidatesOrRankColumns(clip(self.name(names)));
             return Err(ReadError::ambiguous(Setting::Candidates, what, advice).at(self.head.line));
         }
-        Err(ReadError::ambiguous(Setting::RankColumns, what, Advice::NameRankColumns)
-            .with_choices(&self.head.names)
-            .at(self.head.line))
+        let advice = Advice::ChooseColumn(self.labels(&[&[names], answers.as_slice()].concat()));
+        Err(ReadError::ambiguous(Setting::RankColumns, what, advice).with_choices(&self.head.names).at(self.head.line))
+    }
+
+    /// Refuses to take the voters' weights for their answers, which must then be in a column that looks like other data.
+    pub(super) fn check_not_weights(&self, numbers: usize) -> Result<(), ReadError> {
+        let may_have_answers = |column: &usize| self.kinds[*column] != Heading::Voter && self.stats(*column).has_texts();
+        let others: Vec<usize> = (0..self.kinds.len()).filter(may_have_answers).collect();
+        if !self.weighs_voters(numbers) || others.is_empty() {
+            return Ok(());
+        }
+        let what =
+            format!("`{}` looks like the voters' weights, and it is not clear where their choices are", clip(self.name(numbers)));
+        Err(ReadError::ambiguous(Setting::RankColumns, what, Advice::ChooseColumn(self.labels(&others))))
     }
 
     fn has_listed_candidates(&self, column: usize) -> bool {
@@ -75,7 +103,12 @@ impl Table<'_> {
     /// Totals have one row for each candidate, so their names do not repeat either.
     fn look_like_totals(&self, names: usize, weight: usize) -> bool {
         let are_single = self.weighs_voters(weight) || (self.is_weighted && !names_votes(self.name(weight)));
-        !are_single && !self.has_user_names(names) && !OWNERS.contains(&folded(self.name(names)).as_str())
+        !are_single && !self.is_headed_like_voters(names)
+    }
+
+    fn is_headed_like_voters(&self, column: usize) -> bool {
+        let heading = folded(self.name(column));
+        self.has_user_names(column) || OWNERS.contains(&heading.trim_end_matches("name").trim_end())
     }
 
     fn may_have_voters(&self, column: usize) -> bool {
@@ -86,8 +119,15 @@ impl Table<'_> {
         if is_known || self.kinds.contains(&Heading::Voter) || !matches!(self.head.kind, Kind::Usual) {
             return false;
         }
-        // A cell may have several choices. Those repeat even if whole cells do not.
-        let names: Vec<&str> = self.filled(column).flat_map(|cell| cell.split(BETWEEN_CHOICES)).map(str::trim).collect();
+        let cells: HashSet<&str> = self.filled(column).collect();
+        if self.is_headed_like_voters(column) {
+            // Somebody with two flats has two rows.
+            return 2 * cells.len() > self.filled(column).count();
+        }
+        // A cell may have several choices. Those repeat even if whole cells do not. But so do the parts of `Acme, Inc.`
+        let has_lists = do_commas_separate(&cells);
+        let is_separator = |sign: char| BETWEEN_CHOICES.contains(&sign) && (has_lists || sign != ',');
+        let names: Vec<&str> = self.filled(column).flat_map(|cell| cell.split(is_separator)).map(str::trim).collect();
         4 * distinct(names.iter().copied()).len() > 3 * names.len()
     }
 
@@ -98,7 +138,7 @@ impl Table<'_> {
             matches!(self.kinds[column], Heading::Other | Heading::BareNumber(_) | Heading::Metadata | Heading::MaybeMetadata);
         let has_figures = names_votes(heading) || heading.contains('%') || is_share_word(&folded(heading));
         // A form puts the time of each response before the answers.
-        let is_from_form = column < voters && self.filled(column).all(is_timestamp);
+        let is_from_form = column < voters && !self.is_headed_like_voters(voters) && self.filled(column).all(is_timestamp);
         if column == voters || heading.is_empty() || !is_unknown || has_figures || is_from_form {
             return false;
         }
@@ -126,6 +166,13 @@ impl Table<'_> {
             _ => false,
         }
     }
+}
+
+/// Whether a text beside a comma also stands alone, or on the other side of one. `Inc.` and family names keep their places.
+fn do_commas_separate(cells: &HashSet<&str>) -> bool {
+    let first: HashSet<&str> = cells.iter().filter_map(|cell| cell.split(',').next()).map(str::trim).collect();
+    let mut lists = cells.iter().filter_map(|cell| cell.split_once(','));
+    lists.any(|(head, rest)| cells.contains(head.trim()) || rest.split(',').any(|part| first.contains(part.trim())))
 }
 
 /// Whether a cell has both a date and a time, as `1/5/2026 10:00` does.
