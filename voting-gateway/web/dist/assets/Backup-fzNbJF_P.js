@@ -1,1 +1,0 @@
-import{in as e,pt as r,yn as n}from"./application-2U0nbO42.js";import"./index-D1dp6G0u.js";/* empty css              */import{t}from"./BackupSetup-BDDheFfm.js";var i=n();function a(){let n=e();return i.jsx(r,{title:n(`start.steps.backup.name`),lead:n(`start.steps.backup.lead`),children:i.jsx(t,{})})}export{a as default};

@@ -1,1 +1,0 @@
-import{o as e}from"./settings-CfG61Z7j.js";import{dt as t}from"./ballot-BioMazQV.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};
