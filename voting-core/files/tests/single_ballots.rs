@@ -665,6 +665,18 @@ fn the_advice_offers_only_columns_that_may_have_the_choices() {
 }
 
 #[test]
+fn the_advice_on_a_column_of_choices_does_not_lose_the_shares() {
+    let text = "Voter,Start date,Shares|Kim,Monday,9|Max,Tuesday,3|Eve,Tuesday,4";
+    for text in
+        [text, "Club,Venue,Shares|Kim,Hall,70%|Max,Barn,10%|Eve,Barn,12%|Al,Barn,8%", "Best,Next,Shares|Ada,Bob,70%|Bob,Ada,30%"]
+    {
+        assert_has(&advice("", &text.replace('|', "\n")), "if `Shares` has each voter's number of votes");
+    }
+    let named = ReadOptions { rank_columns: names(&["Start date"]), ..weighed_by("Shares") };
+    assert_eq!(outcome(counter(""), text, &named).unwrap().0, "Monday");
+}
+
+#[test]
 fn a_table_whose_layout_is_not_found_is_not_said_to_have_one() {
     let error = ballots::read(&mut Cursor::new("User Name,Points\nada,5\nbob,9"), &ReadOptions::default()).unwrap_err();
     assert_eq!(error.describe_format().as_deref(), Some("CSV"));

@@ -203,7 +203,8 @@ pub(super) fn plan(rows: &[Row], options: &ReadOptions, meanings: &Meanings) -> 
     }
     table.reconsider_user_names();
     table.check_one_row_of_headings()?;
-    let found = table.layout().and_then(|layout| Ok((table.checked_weight(&layout)?, layout)));
+    let layout = table.layout().map_err(|error| table.with_advice_on_shares(error));
+    let found = layout.and_then(|layout| Ok((table.checked_weight(&layout)?, layout)));
     // With candidates from the user or from a grid, a count without ballots is possible.
     let lacks_candidates = options.candidates.is_empty() && matches!(found, Ok((_, Layout::Ranks(_) | Layout::OneCell(_))));
     if rows.iter().all(|row| row.line <= head.line) && (found.is_err() || lacks_candidates) {

@@ -88,6 +88,19 @@ impl Table<'_> {
         }
     }
 
+    /// Naming the columns of votes also settles that each row counts once, so such advice must not pass over the voters' shares.
+    pub(super) fn with_advice_on_shares(&self, error: ReadError) -> ReadError {
+        let names_columns = matches!(
+            error.advice,
+            Advice::ChooseColumn(_) | Advice::OrderRankColumns(_) | Advice::NameColumns(_) | Advice::CandidatesOrRanks(_)
+        );
+        if !names_columns || self.kinds.contains(&Heading::Weight) {
+            return error;
+        }
+        let Some(shares) = self.quantities().find(|column| self.has_shares(*column)) else { return error };
+        ReadError { advice: Advice::WeighByOr(self.labels(&[shares]).concat(), Box::new(error.advice)), ..error }
+    }
+
     fn named(&self, columns: &[usize]) -> String {
         listed(&self.labels(columns))
     }
