@@ -1,1 +1,0 @@
-import{o as e}from"./settings-BwNBT29F.js";import{dt as t}from"./ballot-mRuLGyvA.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};
