@@ -3,7 +3,7 @@
 use serde::Serialize;
 use tsify::Tsify;
 use voting_ballot_files::ballots::{Reason, Setting};
-use voting_ballot_files::{BallotFile, FileCountError, Format, ReadError};
+use voting_ballot_files::{Advice, BallotFile, FileCountError, Format, ReadError};
 use voting_count::ranking::Tier;
 use voting_count::{Ballots, CountMethodId};
 
@@ -81,7 +81,10 @@ pub(crate) struct Refusal {
     choices: Vec<String>,
     /// The values to preselect.
     usual: Vec<String>,
-    format: Option<Format>,
+    /// The columns that may have the voters' weights. Naming the columns of votes would leave them out, so the page asks first.
+    weights: Vec<String>,
+    /// The detected format, in English.
+    taken_for: Option<String>,
     line: Option<u64>,
     /// The problem, as an English sentence.
     what: String,
@@ -155,7 +158,8 @@ impl Refusal {
             setting: None,
             choices: Vec::new(),
             usual: Vec::new(),
-            format: None,
+            weights: Vec::new(),
+            taken_for: None,
             line: None,
             what: sentence(&what),
             advice: None,
@@ -197,13 +201,19 @@ impl From<FileCountError> for Refusal {
 
 impl From<ReadError> for Refusal {
     fn from(error: ReadError) -> Self {
-        let ReadError { reason, format, line, what, advice, choices, .. } = error;
+        let taken_for = error.describe_format();
+        let ReadError { reason, line, what, advice, choices, .. } = error;
+        let weights = match &advice {
+            Advice::WeighByOr(column, _) => vec![column.clone()],
+            Advice::WeighByOneOr(columns, _) => columns.clone(),
+            _ => Vec::new(),
+        };
         let (reason, setting) = match reason {
             Reason::Ambiguous(setting) => (RefusalReason::Ambiguous, Some(setting.name())),
             Reason::Unknown => (RefusalReason::Unknown, None),
             Reason::TooLarge => (RefusalReason::Large, None),
             _ => (RefusalReason::Wrong, None),
         };
-        Self { reason, setting, choices, format, line, advice: Some(advice.into()), ..Self::wrong(what) }
+        Self { reason, setting, choices, weights, taken_for, line, advice: Some(advice.into()), ..Self::wrong(what) }
     }
 }

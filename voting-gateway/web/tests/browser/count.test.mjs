@@ -146,6 +146,24 @@ test.describe('counting a file', () => {
     await columns.nth(1).check();
     assert.deepEqual(await columns.evaluateAll((boxes) => boxes.map(({ checked }) => checked)), [false, true], 'two columns of one name');
 
+    const shares = 'Voter,Vote,Share\nKim,Ada,9\nMax,Bob,3\nEve,Bob,4\n';
+    const weights = page.getByLabel('Column with the number of votes');
+    await asks('shares.csv', shares, 'Does a column say how many votes each row has?');
+    await weights.selectOption('Share');
+    await audit(page, 'the question on weights');
+    await goOn();
+    await count(page);
+    await agree(['Ada']);
+    await page.getByRole('button', { name: 'Change', exact: true }).click();
+    await weights.selectOption('None: each row counts once');
+    await page.getByLabel('Choice 1').selectOption('Vote');
+    await goOn();
+    await count(page);
+    await agree(['Bob']);
+
+    await choose(page, put('failed.xlsx', workbook({ Votes: [['Voter', 'Vote'], ['a', 'Ada'], ['b', '#REF!']] })));
+    await page.getByText('Read as: workbook').waitFor();
+
     await asks('two.xlsx', workbook({ Chair: BOARD.Votes, Treasurer: [['Eve', 'Fay'], [2, 1], [2, 1]] }), 'Which sheet do you want to count?');
     await page.getByLabel('Sheet', { exact: true }).selectOption('Treasurer');
     await goOn();

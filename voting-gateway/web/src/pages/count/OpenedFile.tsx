@@ -12,7 +12,6 @@ import { Outcome } from './Outcome';
 import { Question } from './Question';
 import { RulesForm } from './RulesForm';
 import { Advice } from './Advice';
-import { useFormatName } from './words';
 
 interface OpenedFileProps {
   counter: CounterClient;
@@ -126,8 +125,7 @@ export function OpenedFile({ counter, onClose }: OpenedFileProps) {
 /** Shows an error in the file or in the count rules. */
 function RefusalNotice({ refusal }: { refusal: Refusal }) {
   const t = useTranslations('count');
-  const formatName = useFormatName();
-  const { reason, format, line, what, advice } = refusal;
+  const { reason, taken_for: format, line, what, advice } = refusal;
   return (
     <Notice tone="danger" title={t(`refused.${reason}`)} urgent>
       <p lang="en">
@@ -138,7 +136,7 @@ function RefusalNotice({ refusal }: { refusal: Refusal }) {
           <Advice advice={advice} />
         </p>
       )}
-      {format && <p className="small muted">{t('readAs', { format: formatName(format, false) })}</p>}
+      {format && <p className="small muted">{t('readAs', { format })}</p>}
     </Notice>
   );
 }

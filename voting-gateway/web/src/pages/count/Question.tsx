@@ -1,5 +1,5 @@
 /** Asks the user to resolve an ambiguity in a file. */
-import { useEffect, useRef, useState } from 'react';
+import { useCallback, useEffect, useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '../../ui/Button';
 import { FieldError } from '../../ui/Field';
@@ -23,7 +23,7 @@ export function Question({ refusal, options, onAnswer }: QuestionProps) {
   const [isMissing, setMissing] = useState(false);
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), []);
-  const { setting, line, what } = refusal;
+  const { setting, line, what, weights } = refusal;
   if (setting === null) return null;
   return (
     <form
@@ -36,14 +36,14 @@ export function Question({ refusal, options, onAnswer }: QuestionProps) {
       }}
     >
       <h2 id="question" className="h3 outcome" ref={heading} tabIndex={-1}>
-        {t(`questions.${setting}`)}
+        {weights.length > 0 ? t('weights.question') : t(`questions.${setting}`)}
       </h2>
       <p className="muted">
         <span lang="en">
           {line !== null && t('line', { line })} {what}
         </span>
       </p>
-      <Answer refusal={refusal} options={options} onDraft={setDraft} />
+      {weights.length > 0 ? <Weights refusal={refusal} options={options} onDraft={setDraft} /> : <Answer refusal={refusal} options={options} onDraft={setDraft} />}
       {isMissing && !draft && <FieldError id="question-missing" text={t('missing')} />}
       <div>
         <Button type="submit" variant="primary">
@@ -83,6 +83,34 @@ function Answer({ refusal, options, onDraft }: AnswerProps) {
     default:
       return null;
   }
+}
+
+const ONE_VOTE_EACH = 'none';
+
+/** Asks whether a column has the voters' weights. If none does, the file's own question follows. */
+function Weights({ refusal, options, onDraft }: AnswerProps) {
+  const t = useTranslations('count');
+  const [place, setPlace] = useState('');
+  const withoutWeights = useCallback((draft: Draft) => onDraft(draft && { ...draft, weight_column: undefined, is_weighted: false }), [onDraft]);
+  return (
+    <>
+      <SelectField
+        label={t('settings.weight-column')}
+        value={place}
+        options={[
+          { value: '', label: t('pick') },
+          ...refusal.weights.map((name, at) => ({ value: String(at), label: name })),
+          { value: ONE_VOTE_EACH, label: t('weights.none') },
+        ]}
+        onChange={(chosen) => {
+          setPlace(chosen);
+          const hasColumn = chosen !== '' && chosen !== ONE_VOTE_EACH;
+          onDraft(hasColumn ? { weight_column: refusal.weights[Number(chosen)], is_weighted: true } : null);
+        }}
+      />
+      {place === ONE_VOTE_EACH && <Answer refusal={refusal} options={options} onDraft={withoutWeights} />}
+    </>
+  );
 }
 
 function Method({ onDraft }: Pick<AnswerProps, 'onDraft'>) {

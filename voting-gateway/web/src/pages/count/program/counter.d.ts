@@ -138,7 +138,14 @@ export interface Refusal {
      * The values to preselect.
      */
     usual: string[];
-    format: Format | null;
+    /**
+     * The columns that may have the voters' weights. Naming the columns of votes would leave them out, so the page asks first.
+     */
+    weights: string[];
+    /**
+     * The detected format, in English.
+     */
+    taken_for: string | null;
     line: number | null;
     /**
      * The problem, as an English sentence.
