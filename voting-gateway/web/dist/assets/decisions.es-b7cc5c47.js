@@ -1,1 +1,0 @@
-export{default}from"./decisions.en-b7cc5c47.js"

@@ -1,1 +1,0 @@
-export{default}from"./erasure.en-b7cc5c47.js"

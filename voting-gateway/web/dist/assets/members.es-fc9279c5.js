@@ -1,0 +1,1 @@
+export{default}from"./members.en-fc9279c5.js"

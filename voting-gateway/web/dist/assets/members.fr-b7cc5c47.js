@@ -1,1 +1,0 @@
-export{default}from"./members.en-b7cc5c47.js"

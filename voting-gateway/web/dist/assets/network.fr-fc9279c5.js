@@ -1,0 +1,1 @@
+export{default}from"./network.en-fc9279c5.js"

@@ -1,1 +1,0 @@
-import{o as e}from"./settings-3FDJ4hTE.js";import{dt as t}from"./ballot-Bg86qIOl.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};
