@@ -677,6 +677,21 @@ fn the_advice_on_a_column_of_choices_does_not_lose_the_shares() {
 }
 
 #[test]
+fn the_voters_weights_do_not_stand_as_a_candidate() {
+    for (rules, heading) in [("", "Shares"), ("", "Units"), ("method = 'score'", "Shares")] {
+        let text = format!("Voter,Ada,Bob,{heading}|k,1,2,19|m,2,1,5|e,2,1,4");
+        assert_has(&plain(rules, &text).unwrap_err(), "could be a candidate, or have the voters' weights");
+    }
+    let text = "Voter,Ada,Bob,Shares|k,1,2,9|m,2,1,3|e,2,1,4";
+    assert_eq!(outcome(counter(""), text, &weighed_by("Shares")).unwrap().0, "Ada");
+    let named = ReadOptions { candidate_columns: names(&["Ada", "Bob"]), ..ReadOptions::default() };
+    assert_eq!(outcome(counter(""), text, &named).unwrap().0, "Bob");
+    let both = ReadOptions { rank_columns: names(&["Shares"]), ..weighed_by("Shares") };
+    assert_has(&outcome(counter(""), text, &both).unwrap_err(), "cannot have both the choices and their weights");
+    assert_eq!(plain("", "Voter,Ada,Bob,Cyd|k,1,2,33|m,1,3,2|e,2,1,3").unwrap().0, "Ada");
+}
+
+#[test]
 fn a_table_whose_layout_is_not_found_is_not_said_to_have_one() {
     let error = ballots::read(&mut Cursor::new("User Name,Points\nada,5\nbob,9"), &ReadOptions::default()).unwrap_err();
     assert_eq!(error.describe_format().as_deref(), Some("CSV"));

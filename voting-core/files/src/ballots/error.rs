@@ -105,6 +105,13 @@ impl ReadError {
         self.format.map(|format| describe(format, self.is_in_workbook))
     }
 
+    /// Returns the format, unless a table's layout was not found, and whether the file is a workbook.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn known_format(&self) -> (Option<Format>, bool) {
+        (if self.lacks_layout { None } else { self.format }, self.is_in_workbook)
+    }
+
     pub(super) fn without_layout(self) -> Self {
         Self { lacks_layout: true, ..self.with_format(Format::CsvCandidates) }
     }

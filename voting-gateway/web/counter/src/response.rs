@@ -83,8 +83,8 @@ pub(crate) struct Refusal {
     usual: Vec<String>,
     /// The columns that may have the voters' weights. Naming the columns of votes would leave them out, so the page asks first.
     weights: Vec<String>,
-    /// The detected format, in English.
-    taken_for: Option<String>,
+    format: Option<Format>,
+    is_workbook: bool,
     line: Option<u64>,
     /// The problem, as an English sentence.
     what: String,
@@ -159,7 +159,8 @@ impl Refusal {
             choices: Vec::new(),
             usual: Vec::new(),
             weights: Vec::new(),
-            taken_for: None,
+            format: None,
+            is_workbook: false,
             line: None,
             what: sentence(&what),
             advice: None,
@@ -201,7 +202,7 @@ impl From<FileCountError> for Refusal {
 
 impl From<ReadError> for Refusal {
     fn from(error: ReadError) -> Self {
-        let taken_for = error.describe_format();
+        let (format, is_workbook) = error.known_format();
         let ReadError { reason, line, what, advice, choices, .. } = error;
         let weights = match &advice {
             Advice::WeighByOr(column, _) => vec![column.clone()],
@@ -214,6 +215,6 @@ impl From<ReadError> for Refusal {
             Reason::TooLarge => (RefusalReason::Large, None),
             _ => (RefusalReason::Wrong, None),
         };
-        Self { reason, setting, choices, weights, taken_for, line, advice: Some(advice.into()), ..Self::wrong(what) }
+        Self { reason, setting, choices, weights, format, is_workbook, line, advice: Some(advice.into()), ..Self::wrong(what) }
     }
 }

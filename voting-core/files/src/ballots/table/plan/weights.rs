@@ -2,10 +2,12 @@
 //!
 //! Either mistake can change the winner. So a guess is named in a note, and refused where the numbers speak against it.
 
+use super::super::cells::whole;
 use super::super::people::names_a_station;
 use super::super::vocabulary::{Heading, VOTES, ends_like_a_share, folded, names_a_weight};
-use super::{Layout, Table, distinct};
-use crate::ballots::{Advice, Note, ReadError, Setting, listed};
+use super::{Column, Layout, Table, distinct};
+use crate::ballots::names::is_read_as;
+use crate::ballots::{Advice, Note, ReadError, Reason, Setting, listed};
 use crate::blt::clip;
 
 /// Whether a cell is a quantity such as `12`, `10,5 %` or `120/1000`. Dates and times are not.
@@ -19,7 +21,15 @@ impl Table<'_> {
     /// Returns the column of weights, unless it numbers the ballots. Refuses a table whose weights may stay unread.
     pub(super) fn checked_weight(&self, layout: &Layout) -> Result<Option<usize>, ReadError> {
         let mut weight = self.weight(layout)?;
+        let is_settled = !self.options.rank_columns.is_empty() || !self.options.candidate_columns.is_empty();
         if self.options.weight_column.is_some() {
+            if is_settled
+                && let Some(column) = weight
+                && layout.uses(column)
+            {
+                let what = format!("`{}` cannot have both the choices and their weights", clip(self.name(column)));
+                return Err(ReadError::new(Reason::Wrong, what, "name it as only one of them"));
+            }
             return Ok(weight);
         }
         let (setting, one_each) = match layout {
@@ -28,7 +38,6 @@ impl Table<'_> {
             Layout::Candidates(_) => (Setting::CandidateColumns, Some(Advice::NameCandidateColumns)),
             _ => (Setting::WeightColumn, None),
         };
-        let is_settled = !self.options.rank_columns.is_empty() || !self.options.candidate_columns.is_empty();
         let mut doubt = None;
         let numbers = match weight {
             Some(column) => self.may_number_ballots(column, layout).then_some(column),
@@ -55,6 +64,11 @@ impl Table<'_> {
         }
         if let Some(column) = unread.iter().find(|column| self.has_shares(**column)) {
             doubt = Some((*column, "looks like the voters' weights, but would not be read"));
+        }
+        if let Layout::Candidates(columns) = layout
+            && let Some(column) = self.weights_among(columns)
+        {
+            doubt = Some((column, "could be a candidate, or have the voters' weights"));
         }
         match (doubt, one_each) {
             (Some((column, what)), Some(advice)) if !is_settled => {
@@ -128,6 +142,23 @@ impl Table<'_> {
         let has_unit = unit.is_some_and(|unit| self.filled(column).all(|cell| cell.ends_with(unit)));
         let is_named = heading.split(' ').any(ends_like_a_share) || self.name(column).contains('%');
         (is_named || (has_unit && self.kinds[column] != Heading::Metadata)) && self.varies(column)
+    }
+
+    /// Finds the only one of the candidates' columns that is called like shares, or whose numbers are mostly too high for ranks.
+    fn weights_among(&self, columns: &[Column]) -> Option<usize> {
+        let is_no_rank = |cell: &&str| whole(cell).is_some_and(|number| number > columns.len() as u64);
+        let are_ranks_in_doubt = !self.has_scale && self.options.candidates.is_empty();
+        let mut odd = Vec::new();
+        for column in columns {
+            let beyond = self.filled(column.at).filter(is_no_rank).count();
+            if self.has_shares(column.at) || (beyond > 0 && are_ranks_in_doubt) {
+                odd.push((column, beyond));
+            }
+        }
+        let [(column, beyond)] = odd[..] else { return None };
+        let is_listed = self.options.candidates.iter().any(|name| is_read_as(name, &column.name));
+        let is_plain = self.has_shares(column.at) || (2 * beyond > self.rows.len() && self.varies(column.at));
+        (is_plain && columns.len() > 2 && !column.is_doubtful && !is_listed).then_some(column.at)
     }
 
     fn has_unequal_points(&self, column: usize) -> bool {
