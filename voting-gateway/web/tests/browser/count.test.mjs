@@ -161,6 +161,22 @@ test.describe('counting a file', () => {
     await count(page);
     await agree(['Bob']);
 
+    const change = page.getByRole('button', { name: 'Change', exact: true });
+    await asks('offices.csv', 'Voter,Chair,Treasurer,Shares\nk,Ada,Eve,9\nm,Bob,Fay,3\ne,Bob,Fay,4\n', 'Does a column say how many votes each row has?');
+    await weights.selectOption('Shares');
+    await goOn();
+    await page.getByLabel('Choice 1').selectOption('Chair');
+    await goOn();
+    await change.nth(1).waitFor();
+    await change.first().click();
+    await weights.waitFor();
+
+    await asks('parts.csv', 'Voter,Vote,Share\nk,Ada,120/1000\nm,Bob,30/1000\n', 'Does a column say how many votes each row has?');
+    await weights.selectOption('Share');
+    await goOn();
+    await change.click();
+    await weights.waitFor();
+
     await choose(page, put('failed.xlsx', workbook({ Votes: [['Voter', 'Vote'], ['a', 'Ada'], ['b', '#REF!']] })));
     await page.getByText('Read as: workbook').waitFor();
 

@@ -4,7 +4,7 @@ import { formOf } from 'voting-sdk/ballot/form';
 import { Details } from '../../ui/Details';
 import { formatDecimal, formatList } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
-import type { Refusal, Remark, SampleBallot, FileSummary } from './protocol';
+import { type Refusal, type Remark, type SampleBallot, type FileSummary, subjectOf } from './protocol';
 import { Advice } from './Advice';
 import { useFormatName } from './words';
 
@@ -41,9 +41,7 @@ export function FileSummaryCard({ file, summary, answered, onAgain }: FileSummar
           {formatList(candidates.slice(0, MAX_NAMES), region)}
           {candidates.length > MAX_NAMES && ` ${t('more', { count: candidates.length - MAX_NAMES })}`}
         </dd>
-        {answered.map((question) => (
-          <AnsweredQuestion key={question.setting} question={question} onAgain={onAgain} />
-        ))}
+        <AnsweredQuestions answered={answered} onAgain={onAgain} />
       </dl>
       <div className="stack-tight">
         <h3 className="field-legend">{t('first')}</h3>
@@ -83,12 +81,17 @@ export function Notes({ notes }: { notes: readonly Remark[] }) {
   );
 }
 
+export function AnsweredQuestions({ answered, onAgain }: Pick<FileSummaryCardProps, 'answered' | 'onAgain'>) {
+  return answered.map((question) => <AnsweredQuestion key={subjectOf(question)} question={question} onAgain={onAgain} />);
+}
+
 function AnsweredQuestion({ question, onAgain }: { question: Refusal; onAgain: (question: Refusal) => void }) {
   const t = useTranslations('count');
-  if (question.setting === null) return null;
+  const subject = subjectOf(question);
+  if (subject === null) return null;
   return (
     <>
-      <dt>{t(`settings.${question.setting}`)}</dt>
+      <dt>{t(`settings.${subject}`)}</dt>
       <dd>
         <button type="button" className="link-button" onClick={() => onAgain(question)}>
           {t('change')}

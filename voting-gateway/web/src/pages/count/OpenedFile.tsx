@@ -5,13 +5,14 @@ import type { Method } from 'voting-sdk/api/types';
 import { announce } from '../../ui/announcer';
 import { Button } from '../../ui/Button';
 import { Notice } from '../../ui/Notice';
-import { optionsToRead, optionsToSend, defaultMethod, type CountOptions, type Refusal, type Report, type FileSummary } from './protocol';
+import { optionsToRead, optionsToSend, defaultMethod, subjectOf, type CountOptions, type Refusal, type Report, type FileSummary } from './protocol';
 import { CountCancelled, type CounterClient } from './client';
-import { FileSummaryCard } from './FileSummaryCard';
+import { AnsweredQuestions, FileSummaryCard } from './FileSummaryCard';
 import { Outcome } from './Outcome';
 import { Question } from './Question';
 import { RulesForm } from './RulesForm';
 import { Advice } from './Advice';
+import { useFormatName } from './words';
 
 interface OpenedFileProps {
   counter: CounterClient;
@@ -74,7 +75,7 @@ export function OpenedFile({ counter, onClose }: OpenedFileProps) {
   };
   /** Counts after the answer if the question came up while counting. */
   const answer = (question: Refusal, chosen: CountOptions): void => {
-    setAnswered([...answered.filter(({ setting }) => setting !== question.setting), question]);
+    setAnswered([...answered.filter((earlier) => subjectOf(earlier) !== subjectOf(question)), question]);
     void run({ ...options, ...chosen }, summary ? 'count' : 'read');
   };
   const askAgain = (question: Refusal): void => {
@@ -99,8 +100,13 @@ export function OpenedFile({ counter, onClose }: OpenedFileProps) {
           <Button onClick={() => void run(options, summary ? 'count' : 'read')}>{t('again')}</Button>
         </Notice>
       )}
-      {refusal && isQuestion && <Question key={refusal.setting} refusal={refusal} options={options} onAnswer={(chosen) => answer(refusal, chosen)} />}
+      {refusal && isQuestion && <Question key={subjectOf(refusal)} refusal={refusal} options={options} onAnswer={(chosen) => answer(refusal, chosen)} />}
       {refusal && !isQuestion && <RefusalNotice refusal={refusal} />}
+      {refusal && !isQuestion && !summary && answered.length > 0 && (
+        <dl className="card facts">
+          <AnsweredQuestions answered={answered} onAgain={askAgain} />
+        </dl>
+      )}
       {summary && <FileSummaryCard file={counter.file.name} summary={summary} answered={answered} onAgain={askAgain} />}
       {summary && (
         <RulesForm
@@ -125,7 +131,8 @@ export function OpenedFile({ counter, onClose }: OpenedFileProps) {
 /** Shows an error in the file or in the count rules. */
 function RefusalNotice({ refusal }: { refusal: Refusal }) {
   const t = useTranslations('count');
-  const { reason, taken_for: format, line, what, advice } = refusal;
+  const formatName = useFormatName();
+  const { reason, format, is_workbook: isWorkbook, line, what, advice } = refusal;
   return (
     <Notice tone="danger" title={t(`refused.${reason}`)} urgent>
       <p lang="en">
@@ -136,7 +143,7 @@ function RefusalNotice({ refusal }: { refusal: Refusal }) {
           <Advice advice={advice} />
         </p>
       )}
-      {format && <p className="small muted">{t('readAs', { format })}</p>}
+      {format && <p className="small muted">{t('readAs', { format: formatName(format, isWorkbook) })}</p>}
     </Notice>
   );
 }

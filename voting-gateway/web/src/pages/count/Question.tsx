@@ -105,7 +105,7 @@ function Weights({ refusal, options, onDraft }: AnswerProps) {
         onChange={(chosen) => {
           setPlace(chosen);
           const hasColumn = chosen !== '' && chosen !== ONE_VOTE_EACH;
-          onDraft(hasColumn ? { weight_column: refusal.weights[Number(chosen)], is_weighted: true } : null);
+          onDraft(hasColumn ? { weight_column: refusal.weights[Number(chosen)], is_weighted: true, rank_columns: [], candidate_columns: [] } : null);
         }}
       />
       {place === ONE_VOTE_EACH && <Answer refusal={refusal} options={options} onDraft={withoutWeights} />}

@@ -4,7 +4,7 @@ import type { Decision, Method } from 'voting-sdk/api/types';
 import { STATUTES } from 'voting-sdk/api/counting';
 import { formOf, hasThresholds, isPartyList } from 'voting-sdk/ballot/form';
 import { applicableSettings } from '../admin/settings';
-import type { CountOptions as CounterOptions, FileSummary } from './program/counter';
+import type { CountOptions as CounterOptions, FileSummary, Refusal } from './program/counter';
 
 export type { Answer, FileSummary, PageAdvice, Refusal, Remark, Report, SampleBallot } from './program/counter';
 
@@ -91,6 +91,9 @@ export function columnName(headings: readonly string[], place: number): string {
   const isClear = heading !== '' && !heading.includes(',') && !/^\d+$/.test(heading) && headings.indexOf(heading) === headings.lastIndexOf(heading);
   return isClear ? heading : String(place + 1);
 }
+
+/** Says what a question is about. That on weights comes before the file's own. */
+export const subjectOf = ({ setting, weights }: Refusal): Refusal['setting'] => (weights.length > 0 ? 'weight-column' : setting);
 
 /** Returns a file name without its extension. */
 export const stemOf = (name: string): string => name.replace(/\.[^.]*$/, '') || 'ballots';

@@ -142,10 +142,8 @@ export interface Refusal {
      * The columns that may have the voters' weights. Naming the columns of votes would leave them out, so the page asks first.
      */
     weights: string[];
-    /**
-     * The detected format, in English.
-     */
-    taken_for: string | null;
+    format: Format | null;
+    is_workbook: boolean;
     line: number | null;
     /**
      * The problem, as an English sentence.
