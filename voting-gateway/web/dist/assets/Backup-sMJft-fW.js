@@ -1,1 +1,0 @@
-import{in as e,pt as r,yn as n}from"./application-vDRfc9eX.js";import"./index-DrvaC2Oe.js";/* empty css              */import{t}from"./BackupSetup-Cez8xprQ.js";var i=n();function a(){let n=e();return i.jsx(r,{title:n(`start.steps.backup.name`),lead:n(`start.steps.backup.lead`),children:i.jsx(t,{})})}export{a as default};

@@ -1,1 +1,0 @@
-import{in as e,pt as r,yn as n}from"./application-vDRfc9eX.js";import{t}from"./OrganisationForm-QPykj847.js";var i=n();function a(){let n=e();return i.jsx(r,{title:n(`organisation.title`),lead:n(`organisation.lead`),narrow:!0,children:i.jsx(t,{})})}export{a as default};

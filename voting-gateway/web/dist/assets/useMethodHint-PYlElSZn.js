@@ -1,1 +1,0 @@
-import{o as e}from"./settings-QSHU1NQG.js";import{dt as t}from"./ballot-zSKhvgxP.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};
