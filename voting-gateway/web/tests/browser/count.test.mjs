@@ -178,7 +178,7 @@ test.describe('counting a file', () => {
     await weights.waitFor();
 
     await choose(page, put('failed.xlsx', workbook({ Votes: [['Voter', 'Vote'], ['a', 'Ada'], ['b', '#REF!']] })));
-    await page.getByText('Read as: workbook').waitFor();
+    await page.getByText('Read as: Workbook').waitFor();
 
     await asks('two.xlsx', workbook({ Chair: BOARD.Votes, Treasurer: [['Eve', 'Fay'], [2, 1], [2, 1]] }), 'Which sheet do you want to count?');
     await page.getByLabel('Sheet', { exact: true }).selectOption('Treasurer');
