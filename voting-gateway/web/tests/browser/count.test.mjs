@@ -174,8 +174,9 @@ test.describe('counting a file', () => {
     await asks('parts.csv', 'Voter,Vote,Share\nk,Ada,120/1000\nm,Bob,30/1000\n', 'Does a column say how many votes each row has?');
     await weights.selectOption('Share');
     await goOn();
+    await page.getByText('Write each weight as a whole number').waitFor();
     await change.click();
-    await weights.waitFor();
+    await weights.selectOption('None: each row counts once');
 
     await choose(page, put('failed.xlsx', workbook({ Votes: [['Voter', 'Vote'], ['a', 'Ada'], ['b', '#REF!']] })));
     await page.getByText('Read as: Workbook').waitFor();

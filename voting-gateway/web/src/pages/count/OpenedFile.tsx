@@ -102,7 +102,7 @@ export function OpenedFile({ counter, onClose }: OpenedFileProps) {
       )}
       {refusal && isQuestion && <Question key={subjectOf(refusal)} refusal={refusal} options={options} onAnswer={(chosen) => answer(refusal, chosen)} />}
       {refusal && !isQuestion && <RefusalNotice refusal={refusal} />}
-      {refusal && !isQuestion && !summary && answered.length > 0 && (
+      {refusal && !summary && answered.length > 0 && !answered.includes(refusal) && (
         <dl className="card facts">
           <AnsweredQuestions answered={answered} onAgain={askAgain} />
         </dl>

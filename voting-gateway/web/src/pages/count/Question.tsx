@@ -23,7 +23,7 @@ export function Question({ refusal, options, onAnswer }: QuestionProps) {
   const [isMissing, setMissing] = useState(false);
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), []);
-  const { setting, line, what, weights } = refusal;
+  const { setting, line, what, weights, advice } = refusal;
   if (setting === null) return null;
   return (
     <form
@@ -40,7 +40,7 @@ export function Question({ refusal, options, onAnswer }: QuestionProps) {
       </h2>
       <p className="muted">
         <span lang="en">
-          {line !== null && t('line', { line })} {what}
+          {line !== null && t('line', { line })} {what} {setting === 'weight-column' && advice?.kind === 'text' && advice.text}
         </span>
       </p>
       {weights.length > 0 ? <Weights refusal={refusal} options={options} onDraft={setDraft} /> : <Answer refusal={refusal} options={options} onDraft={setDraft} />}
