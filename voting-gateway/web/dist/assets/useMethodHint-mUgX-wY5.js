@@ -1,1 +1,0 @@
-import{o as e}from"./settings-CB17Gx7H.js";import{dt as t}from"./ballot-e91J1nus.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};
