@@ -30,7 +30,7 @@ async fn a_single_server_admits_only_its_user_and_is_trusted_only_by_its_authori
     let cases = [
         (system_roots, "certificate"),
         (url.replace("127.0.0.1", "localhost"), "certificate"),
-        (url.replace("PASSWORD", "WRONG-PASSWORD"), "uthentication"),
+        (url.replace("PASSWORD", "WRONG-PASSWORD"), "invalid username-password pair"),
         (url.replace("voting:PASSWORD@", ""), "uthentication"),
     ];
     let refusals = cases.map(async |(url, reason)| {
