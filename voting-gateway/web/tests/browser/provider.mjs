@@ -24,6 +24,8 @@ async function interact(provider, request, response) {
 function configuration({ id, gateway, secret, method, algorithm, people, claimsInToken }) {
   const { privateKey } = algorithm === 'ES256' ? generateKeyPairSync('ec', { namedCurve: 'P-256' }) : generateKeyPairSync('rsa', { modulusLength: 2048 });
   return {
+    // The library's own dispatcher refuses loopback, where the gateway under test waits for the notice of a sign-out.
+    fetch: (url, request) => fetch(url, new URL(url).origin === gateway ? { ...request, dispatcher: undefined } : request),
     clients: [
       {
         client_id: 'voting',
