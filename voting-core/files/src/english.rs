@@ -16,7 +16,7 @@ macro_rules! message {
     ("flaw-file-size") => { &voting_count::internal::Message { id: "flaw-file-size", english: "a file of rules can have at most {most} MiB" } };
     ("flaw-file-turnout") => { &voting_count::internal::Message { id: "flaw-file-turnout", english: "a table of totals does not say how many people voted, so it cannot show a quorum" } };
     ("flaw-file-weights") => { &voting_count::internal::Message { id: "flaw-file-weights", english: "these rules count every voter once, but the ballots are to be weighted" } };
-    ("flaw-formula-error") => { &voting_count::internal::Message { id: "flaw-formula-error", english: "the label `{label}` of {name} is `{value}`, a spreadsheet error; enter the real value, or leave it empty" } };
+    ("flaw-formula-error") => { &voting_count::internal::Message { id: "flaw-formula-error", english: "{name} has the spreadsheet error `{value}` under `{label}`; enter the real value, or leave it empty" } };
     ("flaw-give-label") => { &voting_count::internal::Message { id: "flaw-give-label", english: "give the label to those whom it is meant for (in a table, the heading must be exactly that), or remove the rule" } };
     ("flaw-hard-space") => { &voting_count::internal::Message { id: "flaw-hard-space", english: "this is a non-breaking space: type an ordinary one. Word processors put these in, so edit the file in a plain text editor" } };
     ("flaw-idle-condition") => { &voting_count::internal::Message { id: "flaw-idle-condition", english: "this condition would apply to nobody" } };

@@ -40,7 +40,7 @@ fn the_error_of_a_formula_is_no_value_for_a_rule() {
         let file = read_rules(&format!("{limit}\ncandidates = [{{ name = 'Ada', firm = '#N/A', town = 'Ely' }}]"));
         check_labels(&file.bylaws, &names(&["Ada", "Bob"]))
     };
-    assert!(check("firm").unwrap_err().reason.starts_with("the label `firm` of Ada is `#N/A`"));
+    assert!(check("firm").unwrap_err().reason.starts_with("Ada has the spreadsheet error `#N/A` under `firm`"));
     check("town").unwrap();
 }
 

@@ -692,6 +692,60 @@ fn the_voters_weights_do_not_stand_as_a_candidate() {
 }
 
 #[test]
+fn weights_are_no_scores_and_no_ticks() {
+    for (rules, text) in [
+        ("method = 'score'", "Voter,Ada,Bob,Units|k,5,1,60|m,2,4,15|e,2,4,20"),
+        ("method = 'score'", "Voter,Ada,Bob,Units|k,50,10,600|m,20,40,150|e,20,40,20"),
+        ("method = 'score'", "Voter,Ada,Bob,Units|k,55,1,60|m,2,4,15|e,2,4,20"),
+        ("method = 'approval'", "Voter,Ada,Bob,Units|k,1,0,7|m,0,1,2|e,0,1,1"),
+        ("method = 'approval'", "Voter,Ada,Bob,Units|k,x,,60|m,,x,15|e,,x,20"),
+        ("method = 'approval'", "Voter,Ada,Bob,Units|k,x,,7|m,,x,2|e,,x,1"),
+    ] {
+        assert_has(&plain(rules, text).unwrap_err(), "`Units` could be a candidate, or have the voters' weights");
+        assert_eq!(outcome(counter(rules), text, &weighed_by("Units")).unwrap().0, "Ada");
+    }
+}
+
+#[test]
+fn a_column_that_may_be_metadata_neither_hides_weights_nor_makes_any() {
+    for text in ["Voter,Ada,Bob,Units,Area|k,5,1,60,80|m,2,4,15,30|e,2,4,20,45", "Voter,Ada,Ward,Shares|k,5,1,6|m,2,4,8|e,2,4,9"] {
+        assert_has(&plain("method = 'score'", text).unwrap_err(), "could be a candidate, or have the voters' weights");
+    }
+    assert_eq!(plain("method = 'instant-runoff'", "Voter,Ada,Bob,Cyd,Ward|k,1,2,4,3|m,2,1,4,3|e,1,2,3,4").unwrap().0, "Ada");
+}
+
+#[test]
+fn a_landslide_in_scores_is_counted() {
+    for text in [
+        "Voter,Ada,Bob,Cyd|k,5,1,9|m,2,4,10|e,2,4,8",
+        "Voter,Ada,Bob,Cyd|k,50,1,90|m,20,40,70|e,2,4,80",
+        "Voter,Ada,Bob,Cyd|k,5,5,90|m,10,0,90|e,0,4,95|f,,,",
+        "Voter,Ada,Bob,Cyd|k,,,80|m,,10,70|e,,,90",
+        "Ada,Bob,Cyd|5,1,60|2,4,15|2,4,20",
+    ] {
+        assert_eq!(plain("method = 'score'", text).unwrap().0, "Cyd", "{text}");
+    }
+    let listed = ReadOptions { candidates: names(&["Ada", "Bob", "Cyd"]), ..ReadOptions::default() };
+    let text = "Voter,Ada,Bob,Cyd|k,5,1,60|m,2,4,15|e,2,4,20";
+    assert_eq!(outcome(counter("method = 'score'"), text, &listed).unwrap().0, "Cyd");
+}
+
+#[test]
+fn scores_far_above_all_others_get_a_note() {
+    let noted = |text| plain("method = 'score'", text).unwrap().1;
+    assert_has(&noted("Voter,Ada,Bob,Cyd|k,5,1,44|m,2,4,3|e,5,4,2"), "the numbers for `Cyd` go up to 44, but all others only to 5");
+    assert_has(&noted("Voter,Ada,Bob,Units,Acres|k,5,1,60,80|m,2,4,15,30|e,2,4,20,45"), "`Units`, `Acres` go up to 80");
+    assert_has(&noted("Ada,Bob,Units|5,1,60|2,4,15|2,4,20"), "`Units` go up to 60");
+    for text in ["Voter,Ada,Bob,Cyd|k,5,1,9|m,2,4,10|e,2,4,8", "Voter,Ada,Bob,Cyd|k,50,1,90|m,20,40,70|e,2,4,80"] {
+        assert!(!noted(text).contains("go up to"), "{text}");
+    }
+    let text = "Voter,Ada,Bob,Units\nk,2,1,60\nm,1,2,8\ne,1,2,7";
+    let highest = Meanings::default().with_best(Some(ballots::Best::Highest));
+    let source = counter("method = 'borda'").read("ballots.csv", text.as_bytes(), &ReadOptions::default(), &highest).unwrap();
+    assert_has(&notes(&source.file), "`Units` go up to 60");
+}
+
+#[test]
 fn a_table_whose_layout_is_not_found_is_not_said_to_have_one() {
     let error = ballots::read(&mut Cursor::new("User Name,Points\nada,5\nbob,9"), &ReadOptions::default()).unwrap_err();
     assert_eq!(error.describe_format().as_deref(), Some("CSV"));

@@ -154,7 +154,7 @@ flaw-no-key = there is no such key; the keys here are { $keys }
 flaw-no-key-in-table = there is no such key; the keys here are { $keys }; in TOML, a key for the whole question must stand above the first [table]
 flaw-no-key-near = there is no such key; did you mean `{ $near }`?
 flaw-no-key-write = there is no such key; write { $example }
-flaw-formula-error = the label `{ $label }` of { $name } is `{ $value }`, a spreadsheet error; enter the real value, or leave it empty
+flaw-formula-error = { $name } has the spreadsheet error `{ $value }` under `{ $label }`; enter the real value, or leave it empty
 flaw-slipped = `{ $label }` looks like a setting, but here it is a label of one candidate, and no rule uses it; move it above the first [[candidates]], or remove it
 
 ## Tables of labels

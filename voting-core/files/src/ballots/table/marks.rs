@@ -14,6 +14,7 @@ use super::direction::{reverse, suggests_highest, totals_in_rows};
 use super::head;
 use super::people::names_a_station;
 use super::plan::Column;
+use super::scale::note_on_high_scores;
 use super::survey::Cells;
 use super::{Row, Rows};
 use crate::ballots::{
@@ -45,6 +46,7 @@ pub(super) fn candidates(
     let standing = select_candidates(rows, columns, options, matches!(cells, Cells::Ranks | Cells::RanksOrZero))?;
     let are_ticks = rows.survey.has_ticks && !rows.survey.has_numbers;
     let places = &standing.columns;
+    let mut highest = vec![0; places.len()];
     let file = if cells == Cells::Scores {
         let mut scored = ScoreCollector::new(options.one_by_one);
         let mut scores = Vec::new();
@@ -63,6 +65,9 @@ pub(super) fn candidates(
                     }
                     Mark::Nothing | Mark::NoOpinion => {}
                 }
+            }
+            for (score, place) in scores.iter().map(|(place, score)| (u64::from(*score), usize::from(*place))) {
+                highest[place] = highest[place].max(score);
             }
             scored.add(count, &scores)
         })?;
@@ -97,6 +102,9 @@ pub(super) fn candidates(
                 against_all = against_all.saturating_add(count);
             }
             if cells == Cells::Reversed {
+                for (number, place) in ranks.iter().map(|(number, place)| (*number, usize::from(*place))) {
+                    highest[place] = highest[place].max(number);
+                }
                 reverse(&mut ranks);
             }
             ranking.clear();
@@ -114,7 +122,8 @@ pub(super) fn candidates(
         }
         file
     };
-    let notes = [Vec::from_iter(reading), standing.notes, file.notes].concat();
+    let high_scores = note_on_high_scores(&file.candidates, &highest);
+    let notes = [Vec::from_iter(reading), standing.notes, Vec::from_iter(high_scores), file.notes].concat();
     Ok(BallotFile { notes, doubts: standing.doubts, ..file })
 }
 

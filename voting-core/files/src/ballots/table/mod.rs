@@ -24,6 +24,7 @@ pub(crate) mod people;
 mod plan;
 mod repeats;
 mod results;
+mod scale;
 mod sheet;
 mod signs;
 mod states;

@@ -2,10 +2,13 @@
 //!
 //! Either mistake can change the winner. So a guess is named in a note, and refused where the numbers speak against it.
 
+use voting_count::{CountMethodId, MAX_SCORE};
+
 use super::super::cells::whole;
 use super::super::people::names_a_station;
+use super::super::scale::SHORT_SCALE;
 use super::super::vocabulary::{Heading, VOTES, ends_like_a_share, folded, names_a_weight};
-use super::{Column, Layout, Table, distinct};
+use super::{Column, ColumnStats, Layout, Table, distinct};
 use crate::ballots::names::is_read_as;
 use crate::ballots::{Advice, Note, ReadError, Reason, Setting, listed};
 use crate::blt::clip;
@@ -144,21 +147,58 @@ impl Table<'_> {
         (is_named || (has_unit && self.kinds[column] != Heading::Metadata)) && self.varies(column)
     }
 
-    /// Finds the only one of the candidates' columns that is called like shares, or whose numbers are mostly too high for ranks.
+    /// Finds the only one of the candidates' columns that is called like shares, or whose numbers are mostly too high for the ballot.
     fn weights_among(&self, columns: &[Column]) -> Option<usize> {
-        let is_no_rank = |cell: &&str| whole(cell).is_some_and(|number| number > columns.len() as u64);
-        let are_ranks_in_doubt = !self.has_scale && self.options.candidates.is_empty();
+        let is_approval = self.options.method.is_some_and(CountMethodId::counts_approvals);
+        let is_ticked = |stats: ColumnStats| stats.numbers > stats.digits || (is_approval && stats.least == 0);
+        let has_ticks = columns.iter().any(|column| is_ticked(self.stats(column.at)));
+        // Beside numbers, a doubtful column is left out or asked about later. Beside ticks, it would make the table unreadable.
+        let suspects: Vec<&Column> = columns.iter().filter(|column| has_ticks || !column.is_doubtful).collect();
+        let column = if !self.options.candidates.is_empty() {
+            self.only_odd(&suspects, u64::MAX)
+        } else if has_ticks {
+            self.only_odd(&suspects, 1)
+        } else if !self.has_scale {
+            self.only_odd(&suspects, columns.len() as u64)
+        } else if self.may_have_weights_among_scores(columns) {
+            self.only_odd(&suspects, SHORT_SCALE).or_else(|| self.only_odd(&suspects, u64::from(MAX_SCORE)))
+        } else {
+            self.only_odd(&suspects, u64::MAX)
+        }?;
+        let is_listed = self.options.candidates.iter().any(|name| is_read_as(name, &column.name));
+        (columns.len() > 2 && !is_listed).then_some(column.at)
+    }
+
+    /// Returns the only column that has shares or numbers above `top`, if it has shares or those numbers are most of it.
+    fn only_odd<'c>(&self, columns: &[&'c Column], top: u64) -> Option<&'c Column> {
         let mut odd = Vec::new();
         for column in columns {
-            let beyond = self.filled(column.at).filter(is_no_rank).count();
-            if self.has_shares(column.at) || (beyond > 0 && are_ranks_in_doubt) {
-                odd.push((column, beyond));
+            let beyond = self.filled(column.at).filter_map(whole).filter(|number| *number > top).count();
+            if self.has_shares(column.at) || beyond > 0 {
+                odd.push((*column, beyond));
             }
         }
+        // One mistyped score says nothing about the scale.
+        let slip = odd.iter().position(|(column, beyond)| self.has_scale && *beyond == 1 && !self.has_shares(column.at));
+        if let Some(at) = slip {
+            odd.remove(at);
+        }
         let [(column, beyond)] = odd[..] else { return None };
-        let is_listed = self.options.candidates.iter().any(|name| is_read_as(name, &column.name));
-        let is_plain = self.has_shares(column.at) || (2 * beyond > self.rows.len() && self.varies(column.at));
-        (is_plain && columns.len() > 2 && !column.is_doubtful && !is_listed).then_some(column.at)
+        (self.has_shares(column.at) || (2 * beyond > self.rows.len() && self.varies(column.at))).then_some(column)
+    }
+
+    /// High scores may be a landslide. They are taken for one if the table has nothing but the candidates, as an election's export does,
+    /// if hardly anybody else has scores, or if most voters divide the same number of points.
+    fn may_have_weights_among_scores(&self, columns: &[Column]) -> bool {
+        let mut sums = Vec::new();
+        for row in &self.rows {
+            sums.push(columns.iter().filter_map(|column| whole(row.cell(column.at))).fold(0, u64::saturating_add));
+        }
+        sums.retain(|sum| *sum > 0);
+        let highest = sums.iter().max();
+        let are_divided = 2 * sums.iter().filter(|sum| Some(*sum) == highest).count() > sums.len();
+        let scored = columns.iter().filter(|column| self.stats(column.at).digits > 0).count();
+        self.kinds.len() > columns.len() && scored > 2 && !are_divided
     }
 
     fn has_unequal_points(&self, column: usize) -> bool {
