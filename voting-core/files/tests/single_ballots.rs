@@ -697,6 +697,10 @@ fn weights_are_no_scores_and_no_ticks() {
         ("method = 'score'", "Voter,Ada,Bob,Units|k,5,1,60|m,2,4,15|e,2,4,20"),
         ("method = 'score'", "Voter,Ada,Bob,Units|k,50,10,600|m,20,40,150|e,20,40,20"),
         ("method = 'score'", "Voter,Ada,Bob,Units|k,55,1,60|m,2,4,15|e,2,4,20"),
+        ("method = 'score'", "Voter,Ada,Bob,Units|k,6,0,20|m,3,3,20|e,2,4,20|f,2,4,15"),
+        ("method = 'score'", "Voter,Bob,Ada,Cyd,Units|a,60,30,10,12|b,70,20,10,25|c,50,25,25,8|d,0,90,10,95|e,10,80,10,90"),
+        ("method = 'approval'", "Voter,Bob,Ada,Cyd,Units|a,1,0,0,1|b,1,0,1,1|c,1,0,0,1|d,0,1,0,5|e,0,1,0,1"),
+        ("method = 'approval'", "Voter,Bob,Ada,Cyd,Units|a,x,,,1|b,x,,x,1|c,x,,,2|d,,x,,6|e,,x,x,1"),
         ("method = 'approval'", "Voter,Ada,Bob,Units|k,1,0,7|m,0,1,2|e,0,1,1"),
         ("method = 'approval'", "Voter,Ada,Bob,Units|k,x,,60|m,,x,15|e,,x,20"),
         ("method = 'approval'", "Voter,Ada,Bob,Units|k,x,,7|m,,x,2|e,,x,1"),
@@ -704,6 +708,16 @@ fn weights_are_no_scores_and_no_ticks() {
         assert_has(&plain(rules, text).unwrap_err(), "`Units` could be a candidate, or have the voters' weights");
         assert_eq!(outcome(counter(rules), text, &weighed_by("Units")).unwrap().0, "Ada");
     }
+}
+
+#[test]
+fn a_weighted_count_does_not_take_the_weights_for_a_candidate() {
+    let text = "Voter,Ada,Bob,Units|k,5,1,7|m,2,4,2|e,2,4,1";
+    let weighted = || FileCounter::new(Rules { is_weighted: true, ..Rules::of(Score) }, read_rules(""));
+    assert_has(&outcome(weighted(), text, &ReadOptions::default()).unwrap_err(), "no column is known to have the weights");
+    assert_eq!(outcome(weighted(), text, &weighed_by("Units")).unwrap().0, "Ada");
+    let german = "Voter;Ada;Bob;Cyd;Stimmgewicht|a;1;2;3;1|b;1;3;2;1|c;1;2;3;2|d;3;1;2;6";
+    assert_has(&plain("method = 'schulze'", german).unwrap_err(), "`Stimmgewicht` could be a candidate");
 }
 
 #[test]
@@ -719,7 +733,7 @@ fn a_landslide_in_scores_is_counted() {
     for text in [
         "Voter,Ada,Bob,Cyd|k,5,1,9|m,2,4,10|e,2,4,8",
         "Voter,Ada,Bob,Cyd|k,50,1,90|m,20,40,70|e,2,4,80",
-        "Voter,Ada,Bob,Cyd|k,5,5,90|m,10,0,90|e,0,4,95|f,,,",
+        "Voter,Ada,Bob,Cyd|k,5,5,90|m,10,0,90|e,0,5,95|f,,,|g,5,5,95",
         "Voter,Ada,Bob,Cyd|k,,,80|m,,10,70|e,,,90",
         "Ada,Bob,Cyd|5,1,60|2,4,15|2,4,20",
     ] {

@@ -723,7 +723,7 @@ pub(super) fn is_share_word(word: &str) -> bool {
 
 /// Whether a folded word announces voters' shares, as `Miteigentumsanteile` does. Beside ballots, `pct` may be a precinct.
 pub(super) fn ends_like_a_share(word: &str) -> bool {
-    SHARES.iter().chain(&["shares", "anteile"]).any(|end| word.ends_with(end))
+    SHARES.iter().chain(&["shares", "anteile", "gewicht"]).any(|end| word.ends_with(end))
 }
 
 /// Whether a folded word means a sum.

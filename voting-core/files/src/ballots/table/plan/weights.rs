@@ -2,6 +2,7 @@
 //!
 //! Either mistake can change the winner. So a guess is named in a note, and refused where the numbers speak against it.
 
+use voting_count::internal::SharedSort as _;
 use voting_count::{CountMethodId, MAX_SCORE};
 
 use super::super::cells::whole;
@@ -12,6 +13,9 @@ use super::{Column, ColumnStats, Layout, Table, distinct};
 use crate::ballots::names::is_read_as;
 use crate::ballots::{Advice, Note, ReadError, Reason, Setting, listed};
 use crate::blt::clip;
+
+/// Fewer rows have the same sum by chance.
+const MIN_ROWS_WITH_ONE_SUM: usize = 4;
 
 /// Whether a cell is a quantity such as `12`, `10,5 %` or `120/1000`. Dates and times are not.
 fn is_quantity(cell: &str) -> bool {
@@ -72,6 +76,17 @@ impl Table<'_> {
             && let Some(column) = self.weights_among(columns)
         {
             doubt = Some((column, "could be a candidate, or have the voters' weights"));
+        }
+        if let Layout::Candidates(columns) = layout
+            && self.is_weighted
+            && doubt.is_none()
+            && !is_settled
+            && self.options.candidates.is_empty()
+            && self.kinds.len() > columns.len()
+            && columns.iter().any(|column| self.could_weigh(column.at))
+        {
+            let what = "the votes are weighted, but no column is known to have the weights";
+            return Err(ReadError::ambiguous(Setting::WeightColumn, what, Advice::NameWeightColumn).at(self.head.line));
         }
         match (doubt, one_each) {
             (Some((column, what)), Some(advice)) if !is_settled => {
@@ -147,24 +162,28 @@ impl Table<'_> {
         (is_named || (has_unit && self.kinds[column] != Heading::Metadata)) && self.varies(column)
     }
 
-    /// Finds the only one of the candidates' columns that is called like shares, or whose numbers are mostly too high for the ballot.
+    /// Finds the only one of the candidates' columns that is called like shares, or whose numbers do not fit the ballot.
     fn weights_among(&self, columns: &[Column]) -> Option<usize> {
         let is_approval = self.options.method.is_some_and(CountMethodId::counts_approvals);
         let is_ticked = |stats: ColumnStats| stats.numbers > stats.digits || (is_approval && stats.least == 0);
         let has_ticks = columns.iter().any(|column| is_ticked(self.stats(column.at)));
         // Beside numbers, a doubtful column is left out or asked about later. Beside ticks, it would make the table unreadable.
         let suspects: Vec<&Column> = columns.iter().filter(|column| has_ticks || !column.is_doubtful).collect();
-        let column = if !self.options.candidates.is_empty() {
-            self.only_odd(&suspects, u64::MAX)
+        let by_numbers = if !self.options.candidates.is_empty() {
+            None
         } else if has_ticks {
-            self.only_odd(&suspects, 1)
-        } else if !self.has_scale {
-            self.only_odd(&suspects, columns.len() as u64)
-        } else if self.may_have_weights_among_scores(columns) {
-            self.only_odd(&suspects, SHORT_SCALE).or_else(|| self.only_odd(&suspects, u64::from(MAX_SCORE)))
+            let mut numbered = suspects.iter().copied().filter(|column| self.stats(column.at).most > 1);
+            let only = numbered.next().filter(|column| numbered.next().is_none() && self.could_weigh(column.at));
+            let only = only.filter(|column| !self.ends_with_count_of_ticks(column.at));
+            only.or_else(|| self.only_odd(&suspects, 1))
+        } else if self.has_scale {
+            let column = self.only_odd(&suspects, SHORT_SCALE).or_else(|| self.only_odd(&suspects, u64::from(MAX_SCORE)));
+            let column = column.filter(|column| !self.is_landslide(column.at, columns));
+            column.or_else(|| suspects.iter().copied().find(|column| self.is_beside_divided_points(column.at, columns)))
         } else {
-            self.only_odd(&suspects, u64::MAX)
-        }?;
+            self.only_odd(&suspects, columns.len() as u64)
+        };
+        let column = by_numbers.or_else(|| self.only_odd(&suspects, u64::MAX))?;
         let is_listed = self.options.candidates.iter().any(|name| is_read_as(name, &column.name));
         (columns.len() > 2 && !is_listed).then_some(column.at)
     }
@@ -187,18 +206,45 @@ impl Table<'_> {
         (self.has_shares(column.at) || (2 * beyond > self.rows.len() && self.varies(column.at))).then_some(column)
     }
 
-    /// High scores may be a landslide. They are taken for one if the table has nothing but the candidates, as an election's export does,
-    /// if hardly anybody else has scores, or if most voters divide the same number of points.
-    fn may_have_weights_among_scores(&self, columns: &[Column]) -> bool {
-        let mut sums = Vec::new();
+    /// Whether a column's high scores are a candidate's. That is so if the table has nothing but the candidates, as an election's
+    /// export does, if hardly anybody else has scores, or if most voters divide the same number of points in different ways.
+    fn is_landslide(&self, high: usize, columns: &[Column]) -> bool {
+        let mut by_sum: Vec<(u64, &str)> = Vec::new();
         for row in &self.rows {
-            sums.push(columns.iter().filter_map(|column| whole(row.cell(column.at))).fold(0, u64::saturating_add));
+            let sum = columns.iter().filter_map(|column| whole(row.cell(column.at))).fold(0, u64::saturating_add);
+            if sum > 0 {
+                by_sum.push((sum, row.cell(high)));
+            }
         }
-        sums.retain(|sum| *sum > 0);
-        let highest = sums.iter().max();
-        let are_divided = 2 * sums.iter().filter(|sum| Some(*sum) == highest).count() > sums.len();
+        by_sum.shared_sort_by(Ord::cmp);
+        let is_divided = |rows: &[(u64, &str)]| 2 * rows.len() > by_sum.len() && rows.first() != rows.last();
         let scored = columns.iter().filter(|column| self.stats(column.at).digits > 0).count();
-        self.kinds.len() > columns.len() && scored > 2 && !are_divided
+        self.kinds.len() == columns.len() || scored < 3 || by_sum.chunk_by(|one, other| one.0 == other.0).any(is_divided)
+    }
+
+    /// Whether every row has a number above 0 in a column, and not always the same.
+    fn could_weigh(&self, column: usize) -> bool {
+        let stats = self.stats(column);
+        stats.digits == self.rows.len() && stats.least > 0 && self.varies(column)
+    }
+
+    /// Whether every row has a 1 in a column, except the last, which has their sum.
+    fn ends_with_count_of_ticks(&self, column: usize) -> bool {
+        let Some((last, above)) = self.rows.split_last() else { return false };
+        whole(last.cell(column)) == Some(above.len() as u64) && above.iter().all(|row| whole(row.cell(column)) == Some(1))
+    }
+
+    /// Whether a column could have weights, and all voters divide the same number of points among the other columns.
+    /// Two columns often add up by chance, because voters give one rival the highest score and the other none.
+    fn is_beside_divided_points(&self, column: usize, columns: &[Column]) -> bool {
+        let others: Vec<usize> = columns.iter().map(|other| other.at).filter(|other| *other != column).collect();
+        let mut sums = self.rows.iter().map(|row| others.iter().filter_map(|at| whole(row.cell(*at))).fold(0, u64::saturating_add));
+        let first = sums.next();
+        self.rows.len() >= MIN_ROWS_WITH_ONE_SUM
+            && self.kinds.len() > columns.len()
+            && self.could_weigh(column)
+            && sums.all(|sum| Some(sum) == first)
+            && others.iter().filter(|other| self.varies(**other)).count() > 2
     }
 
     fn has_unequal_points(&self, column: usize) -> bool {
