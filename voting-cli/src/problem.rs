@@ -52,6 +52,7 @@ const ADVICE: &[(&str, &str)] = &[
         "empty_roll",
         "add them from a file, with `voting voters add ELECTION FILE`, or from the member list, with `voting voters fill`",
     ),
+    ("label_not_agreed", "ask them, and if they agree, run this command again with --labels-agreed; otherwise take the label out"),
     ("invalid_words", "correct the text, and run the command again; `voting voters invite --help` describes it"),
     (
         "invalid_setup_link",

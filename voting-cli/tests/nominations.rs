@@ -91,6 +91,53 @@ fn a_secretary_is_warned_of_labels_that_are_not_those_which_the_nominees_agreed_
 }
 
 #[test]
+fn an_announced_meeting_publishes_no_reserved_seat_without_the_nominees_consent() {
+    const ASK: &str = "meetings ask Spring --later --by-name --title Seats --at-least gender:woman=1";
+    const UNSEEN: &str = "Bo Lind was not asked about the label “gender=woman”";
+    const LOST: &str = "Ann Lee stands for the seat reserved for “gender=woman”, but does not have that label";
+    const REFUSED: &str = "without the consent of Bo Lind (gender=woman)";
+    let server = Server::start("");
+    let chair = server.administrator("chair@example.org");
+    chair.line("meetings create --title Spring").exits(0);
+    chair.with_stdin("Member no;Name\n17;Ann Lee\n18;Bo Lind\n19;Cy Lund\n", &["voters", "add", "Spring", "-"]).exits(0);
+    chair.line(&format!("{ASK} --nominated")).exits(0);
+    chair.line("nominations call Spring --closes +14d").exits(0);
+    for (number, member, seat) in [(1, 17, "--stands-for gender=woman"), (2, 18, "--no-reserved-seat")] {
+        chair.line(&format!("nominations propose Spring --voter {member}")).exits(0);
+        chair.line(&format!("nominations accept Spring {number} --on-paper {seat}")).exits(0);
+        chair.line(&format!("nominations admit Spring {number}")).exits(0);
+    }
+    let ask = |[ann, bo]: [&str; 2], name: &str, more: &str| {
+        let labels = chair.write("labels.csv", format!("name,gender\nAnn Lee,{ann}\n{name},{bo}\n"));
+        let mut args: Vec<&str> = ASK.split(' ').chain(more.split_whitespace()).collect();
+        args.extend(["--candidate", "Ann Lee", "--candidate", name, "--labels", &labels]);
+        chair.run(&args)
+    };
+    let (agreed, swapped) = (["woman", ""], ["", "woman"]);
+
+    ask(swapped, "Bo Lind", "--replace Seats").exits(0).on_stderr(UNSEEN).on_stderr(LOST);
+    assert!(!ask(agreed, "Bo Lind", "--replace Seats").exits(0).stderr.contains("gender=woman"));
+    chair.line("meetings announce Spring").exits(0);
+    ask(swapped, "Bo Lind", "--replace Seats").exits(3).on_stderr(REFUSED).on_stderr("--labels-agreed");
+    chair.line("nominations close Spring --early --yes").exits(0);
+    ask(swapped, "Bo Lind", "--replace Seats").exits(3).on_stderr(REFUSED);
+    ask(swapped, "Bo Lindh", "--replace Seats").exits(3).on_stderr("Bo Lindh (gender=woman)");
+    let labels = chair.write("both.csv", "name,gender\nAnn Lee,man\nBo Lind,woman\n");
+    let other_rule = ASK.replace("--at-least gender:woman=1", "--at-most gender=1 --replace Seats --labels");
+    let mut args: Vec<&str> = other_rule.split(' ').collect();
+    args.extend([&labels, "--candidate", "Ann Lee", "--candidate", "Bo Lind"]);
+    chair.run(&args).exits(3).on_stderr(REFUSED);
+    let vote = chair.json(&["meetings", "show", "Spring"])["votes"][0]["id"].as_str().unwrap().to_owned();
+    assert!(chair.json(&["elections", "show", &vote]).get("differences").is_none());
+
+    chair.line("meetings cancel-vote Spring Seats --reason Again --yes").exits(0);
+    ask(swapped, "Bo Lind", "").exits(3).on_stderr(REFUSED);
+    ask(swapped, "Bo Lind", "--labels-agreed").exits(0).on_stderr(UNSEEN);
+    ask(["woman", "woman"], "Bo Lind", "--replace 2").exits(0);
+    chair.line("meetings open Spring").exits(0).on_stderr(UNSEEN);
+}
+
+#[test]
 fn nobody_supports_or_admits_a_wording_that_has_changed_since_they_read_it() {
     let server = Server::start("");
     let secretary = server.administrator("secretary@example.org");

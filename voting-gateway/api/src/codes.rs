@@ -392,6 +392,7 @@ codes! {
     NominationIncomplete = "nomination_incomplete", 409, "the nomination lacks its nominee's consent, or supporters";
     TooManyNominations = "too_many_nominations", 422, "a limit on nominations or supporters is reached";
     NominationsOpen = "nominations_open", 409, "this is not possible while a question waits for nominations";
+    LabelNotAgreed = "label_not_agreed", 409, "the vote would publish a label that a nominee has not agreed to; confirm with `labels_agreed`";
     NominationsOver = "nominations_over", 409, "the deadline has passed, or nominations are closed";
     NominationsUndecided = "nominations_undecided", 409, "nominations that have all that they need must be admitted or refused first";
     TooFewCandidates = "too_few_candidates", 409, "the rules demand a later deadline, or nominations have left nothing to vote on";

@@ -171,6 +171,6 @@ result-change-joined-group =
     }
 result-change-nominee-left = „{ $title }“: { $name } wurde vorgeschlagen, ist aber nicht mehr stimmberechtigt, und nur Mitglieder dürfen kandidieren. Prüfen Sie, ob die Person noch gewählt werden darf.
 result-change-nominee-left-group = „{ $title }“: { $name } wurde vorgeschlagen, gehört aber zu keiner Gruppe mehr, die kandidieren darf. Prüfen Sie, ob die Person noch gewählt werden darf.
-result-change-nominee-unseen-label = „{ $title }“: { $name } wurde nicht nach dem Merkmal „{ $label }“ gefragt oder hat ihm nicht zugestimmt. Es wird mit dem Namen veröffentlicht; fragen Sie also vorher nach.
+result-change-nominee-unseen-label = „{ $title }“: { $name } wurde nicht nach dem Merkmal „{ $label }“ gefragt oder hat ihm nicht zugestimmt. Merkmale werden mit dem Namen veröffentlicht; vergewissern Sie sich also, dass die Person einverstanden ist.
 result-change-nominee-lost-label = „{ $title }“: { $name } kandidiert für den Sitz, der für „{ $label }“ reserviert ist, hat dieses Merkmal aber nicht und würde dafür nicht zählen.
 result-change-not-compared = Nicht alles ließ sich vergleichen: { $reason }.

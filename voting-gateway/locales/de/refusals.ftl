@@ -139,6 +139,7 @@ refusal-nominee-twice = Geben Sie nur eines an: Mitglied, Kennung oder E-Mail-Ad
 refusal-nominee-is-member = Diese Person ist Mitglied und verwendet ihren Abstimmungslink.
 refusal-no-reserved-seat = Bei diesem Amt ist kein Sitz für „{ $tag }“ reserviert.
 refusal-other-reserved-seats = Bei diesem Amt ist kein Sitz für „{ $tag }“ reserviert, nur für { $others }.
+refusal-label-not-agreed = Die Versammlung ist bereits angekündigt. Beim Speichern würde daher sofort und dauerhaft ein Merkmal veröffentlicht, für das die Zustimmung fehlt: { $candidates }.
 refusal-one-value-of-label = Eine Person kann unter „{ $label }“ nur einen Wert haben.
 
 refusal-call-for-nothing = Geben Sie an, für welche Fragen Kandidierende gesucht werden, oder lassen Sie Anträge zu.

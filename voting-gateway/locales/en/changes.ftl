@@ -189,6 +189,6 @@ result-change-joined-group =
     }
 result-change-nominee-left = “{ $title }”: { $name } was nominated, but is no longer on the roll, and only members may stand. Check whether they may still be elected.
 result-change-nominee-left-group = “{ $title }”: { $name } was nominated, but is no longer in a group that may stand. Check whether they may still be elected.
-result-change-nominee-unseen-label = “{ $title }”: { $name } was not asked about the label “{ $label }”, or did not agree to it. It will be published with their name, so ask them first.
+result-change-nominee-unseen-label = “{ $title }”: { $name } was not asked about the label “{ $label }”, or did not agree to it. Labels are published with the name, so make sure that they agree.
 result-change-nominee-lost-label = “{ $title }”: { $name } stands for the seat reserved for “{ $label }”, but does not have that label, and so would not count towards it.
 result-change-not-compared = Not everything could be compared: { $reason }.

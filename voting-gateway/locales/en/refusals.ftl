@@ -167,6 +167,7 @@ refusal-nominee-twice = give only one of `member`, `label` and `email`
 refusal-nominee-is-member = this nominee is a member, and uses their voting link
 refusal-no-reserved-seat = this post has no seat reserved for `{ $tag }`
 refusal-other-reserved-seats = this post has no seat reserved for `{ $tag }`, only for { $others }
+refusal-label-not-agreed = the meeting is announced, so saving would publish a label at once, and for good, without the consent of { $candidates }
 refusal-one-value-of-label = a candidate can have only one value of `{ $label }`
 
 ## The call for nominations

@@ -171,6 +171,6 @@ result-change-joined-group =
     }
 result-change-nominee-left = «{ $title }»: se admitió la candidatura de { $name }, pero ya no figura en el censo, y solo pueden presentarse los miembros. Compruebe si sigue siendo elegible.
 result-change-nominee-left-group = «{ $title }»: se admitió la candidatura de { $name }, pero ya no pertenece a un grupo que pueda presentarse. Compruebe si sigue siendo elegible.
-result-change-nominee-unseen-label = «{ $title }»: a { $name } no se le preguntó por la etiqueta «{ $label }», o no la aceptó. Se publicará junto a su nombre, así que pregúntele antes.
+result-change-nominee-unseen-label = «{ $title }»: a { $name } no se le preguntó por la etiqueta «{ $label }», o no la aceptó. Las etiquetas se publican junto al nombre, así que asegúrese de que está de acuerdo.
 result-change-nominee-lost-label = «{ $title }»: { $name } se presenta al puesto reservado para «{ $label }», pero no tiene esa etiqueta, por lo que no contaría para él.
 result-change-not-compared = No se ha podido comparar todo: { $reason }.

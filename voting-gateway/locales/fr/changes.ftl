@@ -171,6 +171,6 @@ result-change-joined-group =
     }
 result-change-nominee-left = « { $title } » : la candidature de { $name } a été admise, mais cette personne ne figure plus sur la liste électorale, et seuls les membres peuvent se présenter. Vérifiez si elle est encore éligible.
 result-change-nominee-left-group = « { $title } » : la candidature de { $name } a été admise, mais cette personne n’appartient plus à un groupe autorisé à se présenter. Vérifiez si elle est encore éligible.
-result-change-nominee-unseen-label = « { $title } » : { $name } n’a pas donné son accord pour l’étiquette « { $label } ». Elle sera publiée avec son nom : demandez-le-lui d’abord.
+result-change-nominee-unseen-label = « { $title } » : { $name } n’a pas donné son accord pour l’étiquette « { $label } ». Les étiquettes sont publiées avec le nom : assurez-vous que cette personne est d’accord.
 result-change-nominee-lost-label = « { $title } » : { $name } se présente au siège réservé à « { $label } », mais n’a pas cette étiquette et ne compterait donc pas pour ce siège.
 result-change-not-compared = Tout n’a pas pu être comparé : { $reason }.

@@ -74,6 +74,9 @@ pub(super) struct AskArgs {
     /// Put the question in the place of this vote on the agenda: its number, its title, its id, or a prefix of either
     #[arg(long, value_name = "VOTE", conflicts_with = "early")]
     replace: Option<String>,
+    /// Confirm that the candidates agree to the labels of reserved seats that their nominations lack. An announced agenda publishes them at once
+    #[arg(long, help_heading = HEADING)]
+    labels_agreed: bool,
     /// The share of the valid votes that a list or candidate needs to stay in the count, such as 4/100 or 5%
     #[arg(long = "vote-threshold", alias = "threshold", value_name = "SHARE", value_parser = parse_share, help_heading = HEADING, conflicts_with = "file")]
     threshold: Option<Bar>,
@@ -228,6 +231,7 @@ pub(super) async fn ask(args: AskArgs, context: &Context) -> Result<()> {
     new.paper = election.paper;
     new.revote = args.revote.map(|choice| RevoteRule::from(choice).into()).or(election.revote);
     new.when = args.later.then_some(VoteTime::Later).or(args.early.then_some(VoteTime::Ahead));
+    new.labels_agreed = args.labels_agreed.then_some(true);
     if args.for_against {
         if new.sole_candidate().is_none() {
             return Err(CliError::usage("--for-against needs one candidate who stands alone for one seat", "leave it out"));

@@ -539,6 +539,25 @@ it('the checklist warns of a label that a nominee never saw', async () => {
   await sees(/Alice Archer was not asked about the label “gender: woman”.* If the rules need it, it will be published/);
 });
 
+it('an announced meeting asks for consent before it publishes a reserved seat', async () => {
+  const id = await withRoll(api<Election>('POST', '/meetings', { title: 'AGM of the seats' }).then((meeting) => meeting.id));
+  const vote = await api<Schemas['MeetingVote']>('POST', `/meetings/${id}/votes`, { contests: [BOARD], when: 'later' });
+  await api('PUT', route(id), { deadline: inHours(5) });
+  for (const person of ['alice', 'bob', 'carol'] as const) await admit(id, await propose(id, { post: 1 }, person));
+  await api('POST', route(id, '/close'), { early: true });
+  await api('POST', `/elections/${id}/publish`, {});
+  const labelled = async () => (await stored(vote.id)).contests[0]?.rules?.candidates ?? [];
+  await signIn('admin');
+  await visit(`/app/admin/meetings/${id}`);
+  await press('Edit: Board');
+  await tick('Alice Archer stands for the reserved seat (woman)');
+  await press('Save the vote');
+  await sees(/without the consent of Alice Archer \(gender=woman\)/);
+  expect(await labelled()).toEqual([]);
+  await press('Continue with their consent');
+  await eventually(async () => expect(await labelled()).toEqual([{ name: 'Alice Archer', gender: 'woman' }]));
+});
+
 it('warns the office of a nominee outside the group that votes, and shows their groups', async () => {
   const id = await called('Faculty rep');
   await propose(id, { post: 1 }, 'alice');

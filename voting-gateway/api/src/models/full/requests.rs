@@ -146,6 +146,10 @@ with_views! {
         /// When it opens. Default: `now`.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub when: Option<VoteTime>,
+        /// Confirms that the candidates agree to the labels of reserved seats that their nominations lack. Without it, an announced
+        /// meeting refuses such a label with `label_not_agreed`, because its agenda is public.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        added pub labels_agreed: Option<bool>,
     }
 
     /// A contest of a new election.

@@ -20,6 +20,7 @@ mod closing;
 mod filling;
 mod groups;
 mod guard;
+mod labels;
 mod leavers;
 mod members;
 mod permissions;

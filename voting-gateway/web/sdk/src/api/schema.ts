@@ -12316,6 +12316,11 @@ export interface components {
         NewVote: {
             /** @description The contests. */
             contests: components["schemas"]["NewContest"][];
+            /**
+             * @description Confirms that the candidates agree to the labels of reserved seats that their nominations lack. Without it, an announced
+             *     meeting refuses such a label with `label_not_agreed`, because its agenda is public.
+             */
+            labels_agreed?: boolean;
             /** @description Allows paper ballots, and says which ballot counts if somebody votes both ways. */
             paper?: components["schemas"]["PaperRule"];
             /** @description The rule for members who cast more than one ballot. Default: `first-counts`. */

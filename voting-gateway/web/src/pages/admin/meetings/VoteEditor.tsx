@@ -108,7 +108,8 @@ export function VoteEditor({ meeting, stored, onLeave }: EditorProps & { stored?
   // Adding a question, or choosing its kind, may clear the rule for ties.
   const draft = withMeetingTies(meeting, edited);
   const [hasPaper, setHasPaper] = useState(first.paper !== null);
-  const [isTried, setIsTried] = useState(false);
+  /** The draft when it was last submitted. */
+  const [tried, setTried] = useState<Draft>();
   const adding = useSave(meeting.id, stored?.id, onLeave);
   /** A vote with a sole candidate, while the organiser chooses its form. */
   const [asked, setAsked] = useState<NewVote>();
@@ -138,8 +139,8 @@ export function VoteEditor({ meeting, stored, onLeave }: EditorProps & { stored?
     const isByName = !contest.audience && groups.some((group) => isLost(group) && group.name === name);
     return isByName ? { ...contest, audience: { name, groups: [], except: [] } } : contest;
   };
-  const add = (when: NewVote['when']): void => {
-    setIsTried(true);
+  const add = (when: NewVote['when'], confirmed?: Pick<NewVote, 'labels_agreed'>): void => {
+    setTried(edited);
     const title = (hasTitle && draft.title.trim()) || undefined;
     // The form has no fields for these rules, but the command line may have set them.
     const rules = { ...votingToApi(voting), revote: draft.revote, ...(hasPaper && draft.paper && { paper: draft.paper }) };
@@ -148,13 +149,15 @@ export function VoteEditor({ meeting, stored, onLeave }: EditorProps & { stored?
       opened.show(issue.field ?? contestField((issue.question ?? opened.place + 1) - 1, 'counting'));
       return;
     }
-    const vote = { title, contests: replacingContests(stored, draft.questions.map(contestOf)), ...rules, when };
+    const vote = { title, contests: replacingContests(stored, draft.questions.map(contestOf)), ...rules, when, ...confirmed };
     if (sole.length > 0) setAsked(vote);
     else adding.mutate({ vote, isForAgainst: false });
   };
   const isAboutQuestion = adding.error !== null && stepOf(problemFrom(adding.error)) === 'questions';
+  // Consent is confirmed only for the labels that the refusal names.
+  const lacksConsent = adding.error !== null && problemFrom(adding.error).code === 'label_not_agreed' && tried === edited;
   // The form shows the limits of secrecy itself.
-  const missing = isTried ? issues.filter((issue) => !isSecrecyLimit(issue)) : [];
+  const missing = tried ? issues.filter((issue) => !isSecrecyLimit(issue)) : [];
   return (
     <div className="stack-wide">
       <LeaveGuard active={!isSame(draft, first)} />
@@ -171,7 +174,7 @@ export function VoteEditor({ meeting, stored, onLeave }: EditorProps & { stored?
           <ElectorateContext
             value={{ id: meeting.id, hasRoll: meeting.roll.voters > 0, named, isFixed: meeting.phase !== 'draft' }}
           >
-            <QuestionsStep state={state} opened={opened} isSeen={isTried}>
+            <QuestionsStep state={state} opened={opened} isSeen={tried !== undefined}>
               {unfolded && (
                 <WhoVotes
                   id={contestField(opened.place, 'audience')}
@@ -220,6 +223,7 @@ export function VoteEditor({ meeting, stored, onLeave }: EditorProps & { stored?
             {t('open')}
           </Button>
         )}
+        {lacksConsent && <Button onClick={() => unlessUploading(() => add(adding.variables?.vote.when, { labels_agreed: true }))}>{t('labelsAgreed')}</Button>}
         <Button variant="quiet" onClick={onLeave}>
           {t('discard')}
         </Button>
