@@ -223,7 +223,11 @@ export function VoteEditor({ meeting, stored, onLeave }: EditorProps & { stored?
             {t('open')}
           </Button>
         )}
-        {lacksConsent && <Button onClick={() => unlessUploading(() => add(adding.variables?.vote.when, { labels_agreed: true }))}>{t('labelsAgreed')}</Button>}
+        {lacksConsent && (
+          <Button onClick={() => unlessUploading(() => add(adding.variables?.vote.when, { labels_agreed: true }))}>
+            {t('labelsAgreed')}
+          </Button>
+        )}
         <Button variant="quiet" onClick={onLeave}>
           {t('discard')}
         </Button>
