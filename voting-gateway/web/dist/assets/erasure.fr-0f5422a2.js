@@ -1,0 +1,1 @@
+export{default}from"./erasure.en-0f5422a2.js"

@@ -1,0 +1,1 @@
+export{default}from"./remedies.en-0f5422a2.js"

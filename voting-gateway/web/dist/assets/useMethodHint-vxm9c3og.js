@@ -1,1 +1,0 @@
-import{o as e}from"./settings-DfiU70zc.js";import{dt as t}from"./ballot-BBvjbdcG.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};

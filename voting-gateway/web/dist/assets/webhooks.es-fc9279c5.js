@@ -1,1 +1,0 @@
-export{default}from"./webhooks.en-fc9279c5.js"
