@@ -725,6 +725,8 @@ fn a_column_that_may_be_metadata_neither_hides_weights_nor_makes_any() {
     for text in ["Voter,Ada,Bob,Units,Area|k,5,1,60,80|m,2,4,15,30|e,2,4,20,45", "Voter,Ada,Ward,Shares|k,5,1,6|m,2,4,8|e,2,4,9"] {
         assert_has(&plain("method = 'score'", text).unwrap_err(), "could be a candidate, or have the voters' weights");
     }
+    let scores = ballots::read(&mut Cursor::new("Town hall,School,Café\n5,0,3\n4,5,1\n0,3,2"), &ReadOptions::default());
+    assert!(!format!("{scores:?}").contains("weights"), "{scores:?}");
     assert_eq!(plain("method = 'instant-runoff'", "Voter,Ada,Bob,Cyd,Ward|k,1,2,4,3|m,2,1,4,3|e,1,2,3,4").unwrap().0, "Ada");
 }
 

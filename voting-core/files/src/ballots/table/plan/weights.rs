@@ -181,7 +181,9 @@ impl Table<'_> {
             let column = column.filter(|column| !self.is_landslide(column.at, columns));
             column.or_else(|| suspects.iter().copied().find(|column| self.is_beside_divided_points(column.at, columns)))
         } else {
-            self.only_odd(&suspects, columns.len() as u64)
+            // If a doubtful column is beyond the ranks too, the numbers may be scores.
+            let all: Vec<&Column> = columns.iter().collect();
+            self.only_odd(&all, columns.len() as u64).filter(|column| !column.is_doubtful)
         };
         let column = by_numbers.or_else(|| self.only_odd(&suspects, u64::MAX))?;
         let is_listed = self.options.candidates.iter().any(|name| is_read_as(name, &column.name));
