@@ -1,1 +1,0 @@
-import{in as e,pt as r,yn as n}from"./application-DjkkmM1p.js";import"./index-CsxpxODq.js";/* empty css              */import{t}from"./BackupSetup-Bfg_5Jq8.js";var i=n();function a(){let n=e();return i.jsx(r,{title:n(`start.steps.backup.name`),lead:n(`start.steps.backup.lead`),children:i.jsx(t,{})})}export{a as default};

@@ -1,1 +1,0 @@
-import{o as e}from"./settings-B5YZTnPv.js";import{dt as t}from"./ballot-70597ijj.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};
