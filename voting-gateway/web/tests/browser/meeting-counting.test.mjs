@@ -1,4 +1,5 @@
 // Votes of a meeting whose result waits for people: for two trustees who shuffle and decrypt, and for two tellers who count paper.
+import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { closeWindows, openSharedPage, test } from './fixtures.mjs';
 import { addAdministrator, PEOPLE, runVoting, startSession } from './harness.mjs';
@@ -84,6 +85,21 @@ test('two trustees shuffle and decrypt a secret ranking', async () => {
   for (const page of [ann, ben]) await shows(page, '1 secret vote has been counted.');
 });
 
+/** The rows must not move while the list is fetched again, or the second press may miss its button. */
+async function markTwo(voters) {
+  const [first, second] = voters.map(({ name }) => chair.getByRole('button', { name: `Mark: ${name}` }));
+  const topOfSecond = () => second.evaluate((button) => Math.round(button.getBoundingClientRect().top + scrollY));
+  const before = await topOfSecond();
+  const held = Promise.withResolvers();
+  await chair.route('**/paper/voters?*', (route) => held.promise.then(() => route.continue()));
+  await first.click();
+  await shows(chair, '1 voter has voted on paper.');
+  assert.equal(await topOfSecond(), before);
+  held.resolve();
+  await chair.unrouteAll({ behavior: 'wait' });
+  await second.click();
+}
+
 for (const way of ['Secret ballot', 'By name']) {
   test(`two tellers add the paper ballots to a motion (${way})`, async () => {
     const title = `Buy a boat (${way})`;
@@ -98,7 +114,7 @@ for (const way of ['Secret ballot', 'By name']) {
     await chair.getByRole('link', { name: 'Mark paper voters' }).click();
     await shows(chair, 'Mark each member as they hand in their ballot.');
     await chair.getByLabel('Search by name').fill('member');
-    for (const { name } of ROLL.slice(3)) await chair.getByRole('button', { name: `Mark: ${name}` }).click();
+    await markTwo(ROLL.slice(3));
     await shows(chair, '2 voters have voted on paper.');
     await chair.getByRole('link', { name: 'Back to the meeting' }).click();
     await shows(chair, '5 of 5 have voted');

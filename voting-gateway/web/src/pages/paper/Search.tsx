@@ -28,7 +28,8 @@ export function Search({ id, status }: { id: string; status: PaperStatus }) {
       <Loaded query={page}>
         {({ found, voters }) => (
           <>
-            <p className="small muted" role="status">
+            {/* The line is empty after each mark until the list is back. If it collapsed, the next press could miss its row. */}
+            <p className="small muted" role="status" style={{ minBlockSize: '1lh' }}>
               {!page.isPlaceholderData && t(search === '' ? 'marked' : 'found', { count: found })}{' '}
               {found > voters.length && t('more', { count: voters.length })}
             </p>
