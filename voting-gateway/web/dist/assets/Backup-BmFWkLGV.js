@@ -1,1 +1,0 @@
-import{in as e,pt as r,yn as n}from"./application-B1Ys6gTa.js";import"./index-CnzoafVb.js";/* empty css              */import{t}from"./BackupSetup-D-9GYdyM.js";var i=n();function a(){let n=e();return i.jsx(r,{title:n(`start.steps.backup.name`),lead:n(`start.steps.backup.lead`),children:i.jsx(t,{})})}export{a as default};

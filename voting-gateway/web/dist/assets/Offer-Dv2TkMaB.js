@@ -1,1 +1,0 @@
-import{P as e}from"./index-CnzoafVb.js";import{Gt as i,in as n,yn as r}from"./application-B1Ys6gTa.js";import{t}from"./BackButton-D5C3fl0D.js";var a=r();function o({code:r,isMain:o}){let s=n(`mistakes.short`);return r===e.refusedCode?a.jsxs(i,{children:[a.jsxs(`p`,{children:[s(`ended`),` `,s(`counts`)]}),a.jsx(t,{code:r})]}):a.jsx(t,{code:r,isMain:o})}export{o as default};

@@ -1,1 +1,0 @@
-import{Gt as e,in as t,yn as n}from"./application-B1Ys6gTa.js";import{$ as r}from"./ballot-tmRuz2Zv.js";var i=n();function a({threshold:n,trustees:a}){let o=t(`election.secrecy`);return r({sealing:{threshold:n,trustees:a}})?i.jsx(e,{tone:`warning`,children:i.jsx(`p`,{children:o(`weak`)})}):null}export{a as t};

@@ -1,1 +1,0 @@
-import{o as e}from"./settings-BikUOkvf.js";import{dt as t}from"./ballot-tmRuz2Zv.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};
