@@ -1,5 +1,7 @@
 //! Members nominate candidates and motions, and the office admits them.
 
+mod people;
+
 use std::fmt::Write as _;
 use std::sync::Arc;
 use std::time::Duration;

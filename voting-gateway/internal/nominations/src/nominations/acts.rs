@@ -42,8 +42,15 @@ impl Moment {
     }
 
     fn signed(&self, actor: &Actor, member: &Member, salt: u8) -> Signed {
-        let (label, name) = (member.label.clone(), member.name.clone());
-        Signed { label, name, at: self.now, on_paper: actor.is_office, salt: self.salt(salt), erased: None }
+        Signed {
+            label: member.label.clone(),
+            name: member.name.clone(),
+            fingerprint: member.fingerprint,
+            at: self.now,
+            on_paper: actor.is_office,
+            salt: self.salt(salt),
+            erased: None,
+        }
     }
 }
 
@@ -80,7 +87,7 @@ fn refused_support(obstacle: SupportObstacle) -> Problem {
 /// Whether the same proposer sends the same nomination again, as they do when the answer to the first was lost.
 fn is_repeated_by(known: &Nomination, new: &Nomination) -> bool {
     let has_same_proposer = match (&known.proposer, &new.proposer) {
-        (Some(first), Some(second)) => first.is(&second.label),
+        (Some(first), Some(second)) => first.is(second.person()),
         (None, None) => true,
         _ => false,
     };
@@ -88,10 +95,12 @@ fn is_repeated_by(known: &Nomination, new: &Nomination) -> bool {
         // The nominee may have written their statement meanwhile.
         (Some(first), Some(second)) => {
             let has_same_seats = second.stands_for.is_empty() || first.stands_for == second.stands_for;
-            has_same_seats
-                && first.label == second.label
-                && first.email == second.email
-                && (new.text.is_empty() || known.text == new.text)
+            let has_same_nominee = match (first.person(), second.person()) {
+                (Some(first), Some(second)) => first.is(second),
+                (None, None) => first.email == second.email,
+                _ => false,
+            };
+            has_same_seats && has_same_nominee && (new.text.is_empty() || known.text == new.text)
         }
         _ => known.text == new.text,
     };
@@ -161,7 +170,7 @@ impl Book {
             Candidate::Member(member) => member,
             Candidate::Outsider(email) if self.call.rules.outsiders == Some(true) => {
                 let name = ballot_name(new.name.as_deref().unwrap_or_default())?;
-                return Ok(Nominee { label: None, email: email.clone(), name, answer: None, stands_for });
+                return Ok(Nominee { label: None, email: email.clone(), name, fingerprint: None, answer: None, stands_for });
             }
             Candidate::Outsider(_) => return Err(Problem::new(Code::NominationNotAllowed, "only members may stand")),
         };
@@ -170,13 +179,22 @@ impl Book {
         }
         let is_proposer = actor.label() == Some(member.label.as_str());
         let answer = is_proposer.then_some(Answer { accepts: true, at: at.now, on_paper: actor.is_office });
-        Ok(Nominee { label: Some(member.label.clone()), email: None, name: member.name.clone(), answer, stands_for })
+        Ok(Nominee {
+            label: Some(member.label.clone()),
+            email: None,
+            name: member.name.clone(),
+            fingerprint: member.fingerprint,
+            answer,
+            stands_for,
+        })
     }
 
     /// Somebody who has declined counts too, so that they are not asked again.
     fn check_is_new(&self, new: &Nomination) -> Result<(), Problem> {
         let is_same = |known: &Nomination| match (&known.nominee, &new.nominee) {
-            (Some(one), Some(other)) if one.label.is_some() => other.label.as_ref().is_some_and(|label| one.is(label, &other.name)),
+            (Some(one), Some(other)) if one.label.is_some() => {
+                one.person().zip(other.person()).is_some_and(|(one, other)| self.is_same_person(one, other))
+            }
             (Some(one), Some(other)) if one.email.is_some() => other.label.is_none() && one.email == other.email,
             _ => spelling(&known.name) == spelling(&new.name),
         };
@@ -212,7 +230,7 @@ impl Book {
     fn support_by(&self, actor: &Actor, member: &Member, post: Option<u16>, at: &Moment) -> Support {
         let column = self.call.rules_for(post).supporters_differ_in.as_deref();
         let values = column.map(|column| member.values_in(column)).unwrap_or_default();
-        Support { by: at.signed(actor, member, 2), sequence: self.call.changes, values }
+        Support { by: at.signed(actor, member, 2), sequence: self.call.changes, values, had_left: false }
     }
 
     /// Changes the name or the text. Members have supported a motion's words, or a person by that name, and nothing else.
@@ -297,7 +315,7 @@ impl Book {
         self.check_may_support(actor, known, at.now)?;
         let member = actor.member.as_ref().ok_or(Code::NotOnRoll)?;
         let mut changed = known.clone();
-        changed.supports.retain(|support| !support.by.is(&member.label));
+        changed.supports.retain(|support| !actor.has_signed(&support.by));
         if !asked.given {
             return Ok(changed);
         }
@@ -313,7 +331,7 @@ impl Book {
         if let Some(obstacle) = tally.obstacle_to(known, member) {
             return Err(refused_support(obstacle));
         }
-        if actor.supports(known) && !tally.has_moved_on(known, &member.label) {
+        if actor.supports(known) && !tally.has_moved_on(known, member.person()) {
             return Ok(known.clone());
         }
         if changed.supports.len() >= MAX_SUPPORTERS as usize {
@@ -351,6 +369,9 @@ impl Book {
             self.check_may_still_stand(known)?;
             check_complete(&tally, known)?;
             changed.ballot_names.push(known.name.clone());
+            for support in &mut changed.supports {
+                support.had_left = self.departed.has_left_roll(support.by.person());
+            }
         }
         changed.decision = Some(Decision { refusal, at: now });
         Ok(changed)
@@ -370,12 +391,12 @@ impl Book {
 
     /// It is no obstacle where outsiders may stand.
     pub(super) fn has_left_roll(&self, nomination: &Nomination) -> bool {
-        let Some(Nominee { label: Some(label), name, .. }) = &nomination.nominee else { return false };
-        self.call.rules.outsiders != Some(true) && self.departed.has_left_roll(label, name)
+        let Some(nominee) = nomination.nominated_member() else { return false };
+        self.call.rules.outsiders != Some(true) && self.departed.has_left_roll(nominee)
     }
 
     pub(super) fn has_left_groups(&self, nomination: &Nomination) -> bool {
-        nomination.nominee_label().is_some_and(|label| self.departed.of_groups.contains(label))
+        self.departed.of_groups.contains(&nomination.number)
     }
 }
 

@@ -6,8 +6,10 @@ use voting_api::{MemberGroup, NominationRules, NominationStage, PostOutcome};
 use voting_core::ids::{Digest, ElectionId, PartitionId};
 use voting_core::time::Timestamp;
 use voting_gateway_base::text::one_line;
+use voting_gateway_rolls::roll::{Fingerprint, Voter};
 
-use super::leavers::{Leavers, may_be_same_person};
+use super::leavers::Leavers;
+use super::person::Person;
 
 /// The default limit of a statement: about a minute's reading.
 const STATEMENT_WORDS: u32 = 300;
@@ -106,6 +108,8 @@ pub(super) struct Nominee {
     pub(super) label: Option<String>,
     pub(super) email: Option<String>,
     pub(super) name: String,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) fingerprint: Option<Fingerprint>,
     pub(super) answer: Option<Answer>,
     /// The reserved seats that their consent covers, such as `gender=woman`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -131,6 +135,8 @@ pub(super) struct Decision {
 pub(super) struct Signed {
     pub(super) label: String,
     pub(super) name: String,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) fingerprint: Option<Fingerprint>,
     pub(super) at: Timestamp,
     pub(super) on_paper: bool,
     pub(super) salt: Digest,
@@ -145,6 +151,9 @@ pub(super) struct Support {
     pub(super) sequence: u64,
     /// The member's values in the column in which supporters must differ.
     pub(super) values: Vec<String>,
+    /// Whether the member had left the roll when the nomination was last admitted.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(super) had_left: bool,
 }
 
 /// Somebody on the roll.
@@ -152,6 +161,7 @@ pub(super) struct Support {
 pub(super) struct Member {
     pub(super) label: String,
     pub(super) name: String,
+    pub(super) fingerprint: Option<Fingerprint>,
     /// Empty unless the rules name groups.
     pub(super) groups: Vec<MemberGroup>,
 }
@@ -189,6 +199,24 @@ impl Book {
     /// Returns the nominations for a post, or the motions.
     pub(super) fn of_post(&self, post: Option<u16>) -> impl Iterator<Item = &Nomination> {
         self.nominations.iter().filter(move |nomination| nomination.post == post)
+    }
+
+    /// Returns the members whom the nominations name, each as often as they are named.
+    pub(super) fn people(&self) -> Vec<Person<'_>> {
+        self.nominations.iter().flat_map(Nomination::people).collect()
+    }
+
+    /// Whether two descriptions, in either order, are of one person.
+    pub(super) fn is_same_person(&self, one: Person<'_>, other: Person<'_>) -> bool {
+        if one.label != other.label {
+            return false;
+        }
+        if one.is(other) || other.is(one) {
+            return true;
+        }
+        // The roll may have the name of one and the address of the other. Whoever can act as both must count once.
+        // Once the election is under way, nobody looks up who has left.
+        !self.is_over && !self.departed.has_left_roll(one) && !self.departed.has_left_roll(other)
     }
 
     /// Adds a nomination, or replaces the one with its number.
@@ -269,10 +297,21 @@ impl Nomination {
         self.nominee.as_ref()?.label.as_deref()
     }
 
+    /// Its nominee, if that is a member.
+    pub(super) fn nominated_member(&self) -> Option<Person<'_>> {
+        self.nominee.as_ref()?.person()
+    }
+
+    /// Returns the members whom it names: its nominee, its proposer and its supporters.
+    pub(super) fn people(&self) -> impl Iterator<Item = Person<'_>> {
+        let signed = self.proposer.iter().chain(self.supports.iter().map(|support| &support.by));
+        self.nominated_member().into_iter().chain(signed.map(Signed::person))
+    }
+
     /// Returns the members who support it, but not the `later` version of it.
     pub(super) fn supporters_lost_in<'a>(&'a self, later: &'a Self) -> impl Iterator<Item = &'a Signed> {
         let supporters = self.supports.iter().map(|support| &support.by).filter(|supporter| supporter.erased.is_none());
-        supporters.filter(move |supporter| !later.supports.iter().any(|kept| kept.by.is(&supporter.label)))
+        supporters.filter(move |supporter| !later.supports.iter().any(|kept| kept.by.is(supporter.person())))
     }
 
     /// The hash by which a charter names the statement.
@@ -296,14 +335,19 @@ impl Nomination {
 }
 
 impl Nominee {
-    pub(super) fn is(&self, label: &str, name: &str) -> bool {
-        self.label.as_deref() == Some(label) && may_be_same_person(&self.name, name)
+    /// Returns `None` for somebody who is not on the roll.
+    pub(super) fn person(&self) -> Option<Person<'_>> {
+        Some(Person { label: self.label.as_deref()?, name: &self.name, fingerprint: self.fingerprint })
     }
 }
 
 impl Signed {
-    pub(super) fn is(&self, label: &str) -> bool {
-        self.erased.is_none() && self.label == label
+    pub(super) fn person(&self) -> Person<'_> {
+        Person { label: &self.label, name: &self.name, fingerprint: self.fingerprint }
+    }
+
+    pub(super) fn is(&self, later: Person<'_>) -> bool {
+        self.erased.is_none() && self.person().is(later)
     }
 }
 
@@ -313,6 +357,14 @@ pub(super) fn spelling(text: &str) -> String {
 }
 
 impl Member {
+    pub(super) fn new(voter: &Voter, groups: Vec<MemberGroup>) -> Self {
+        Self { label: voter.label.clone(), name: voter.name.clone(), fingerprint: voter.fingerprint(), groups }
+    }
+
+    pub(super) fn person(&self) -> Person<'_> {
+        Person { label: &self.label, name: &self.name, fingerprint: self.fingerprint }
+    }
+
     /// Whether they are in one of the `wanted` groups of each column that those name.
     pub(super) fn is_in(&self, wanted: Option<&[MemberGroup]>) -> bool {
         let wanted = wanted.unwrap_or_default();
@@ -337,7 +389,7 @@ impl Actor {
     }
 
     pub(super) fn has_signed(&self, signed: &Signed) -> bool {
-        self.member.as_ref().is_some_and(|member| signed.is(&member.label) && may_be_same_person(&member.name, &signed.name))
+        self.member.as_ref().is_some_and(|member| signed.is(member.person()))
     }
 
     pub(super) fn is_proposer(&self, nomination: &Nomination) -> bool {
@@ -345,8 +397,8 @@ impl Actor {
     }
 
     pub(super) fn is_nominee(&self, nomination: &Nomination) -> bool {
-        if let (Some(member), Some(nominee)) = (&self.member, &nomination.nominee)
-            && nominee.is(&member.label, &member.name)
+        if let (Some(member), Some(nominee)) = (&self.member, nomination.nominated_member())
+            && nominee.is(member.person())
         {
             return true;
         }

@@ -51,7 +51,7 @@ fn describe(party: &mut NominationParty, listed: &ListedGroups, audience: Option
     // An outsider has no label, and an erased supporter an empty one.
     let Some(label) = party.label.clone().filter(|label| !label.is_empty()) else { return };
     let groups = listed.members.get(&label).cloned().unwrap_or_default();
-    let mut member = Member { label, name: party.name.clone(), groups };
+    let mut member = Member { label, name: party.name.clone(), fingerprint: None, groups };
     if let Some(audience) = audience
         && !member.is_in(Some(audience.groups.as_slice()))
     {

@@ -296,7 +296,7 @@ impl Nominations {
         let post = nomination.post.and_then(|number| book.call.post(number)).map(|post| post.title.clone());
         let mut mails = Vec::new();
         for supporter in previous.supporters_lost_in(nomination) {
-            if book.departed.has_left_roll(&supporter.label, &supporter.name) {
+            if book.departed.has_left_roll(supporter.person()) {
                 continue;
             }
             mails.push(NominationMail {
@@ -318,13 +318,13 @@ impl Nominations {
             let pass = NomineePass { number: nomination.number, salt: nomination.salt };
             let outsider =
                 nominee.email.clone().map(|address| NominationReader::Outsider { name: nominee.name.clone(), address, pass });
-            let label = nominee.label.clone().filter(|label| !book.departed.has_left_roll(label, &nominee.name));
-            readers.extend(label.map(NominationReader::Member).or(outsider));
+            let member = nominee.person().filter(|person| !book.departed.has_left_roll(*person));
+            readers.extend(member.map(|person| NominationReader::Member(person.label.to_owned())).or(outsider));
         }
         let nominees = readers.len();
         if let Some(proposer) = nomination.proposer.as_ref().filter(|_| matches!(news, NominationNews::Decided { .. }))
             && proposer.erased.is_none()
-            && !book.departed.has_left_roll(&proposer.label, &proposer.name)
+            && !book.departed.has_left_roll(proposer.person())
             && nomination.nominee_label() != Some(proposer.label.as_str())
         {
             readers.push(NominationReader::Member(proposer.label.clone()));

@@ -24,6 +24,7 @@ mod labels;
 mod leavers;
 mod members;
 mod permissions;
+mod person;
 mod record;
 mod reserved;
 mod service;
@@ -37,5 +38,6 @@ mod warnings;
 
 pub use admission::{Visitor, nominee_with};
 pub use call::MAX_WORDS;
+pub use person::DataSubject;
 pub use service::Nominations;
 pub use service::is_over;

@@ -12,6 +12,7 @@ use voting_gateway_base::problem::Problem;
 use voting_gateway_base::store::to_json;
 
 use super::book::{Book, Closing, Nomination, Signed, Support};
+use super::person::DataSubject;
 
 fn entry(salt: Digest, erased: Option<Digest>, text: String) -> NominationEntry {
     let entry = match erased {
@@ -46,7 +47,23 @@ fn support_entry(number: u32, support: &Support) -> NominationEntry {
 /// Returns all that remains of a name whose entry this was.
 fn erased(entry: &NominationEntry) -> Result<Signed, Problem> {
     let erased = Some(entry.hash().map_err(Problem::internal)?);
-    Ok(Signed { label: String::new(), name: String::new(), at: Timestamp::default(), on_paper: false, salt: Digest::ZERO, erased })
+    Ok(Signed {
+        label: String::new(),
+        name: String::new(),
+        fingerprint: None,
+        at: Timestamp::default(),
+        on_paper: false,
+        salt: Digest::ZERO,
+        erased,
+    })
+}
+
+fn is_by(signed: &Signed, subject: &DataSubject) -> bool {
+    signed.erased.is_none() && subject.is(signed.person())
+}
+
+fn is_for(nomination: &Nomination, subject: &DataSubject) -> bool {
+    nomination.nominated_member().is_some_and(|nominee| subject.is(nominee))
 }
 
 impl Book {
@@ -85,29 +102,34 @@ impl Book {
     }
 
     /// Returns the texts of a nomination's entries that are about this member. A motion's words are its proposer's.
-    pub(super) fn entries_about(&self, nomination: &Nomination, label: &str) -> Vec<String> {
-        let proposer = nomination.proposer.as_ref().filter(|proposer| proposer.is(label));
-        let is_own = nomination.nominee_label() == Some(label) || (nomination.post.is_none() && proposer.is_some());
+    pub(super) fn entries_about(&self, nomination: &Nomination, subject: &DataSubject) -> Vec<String> {
+        let proposer = nomination.proposer.as_ref().filter(|proposer| is_by(proposer, subject));
+        let is_own = is_for(nomination, subject) || (nomination.post.is_none() && proposer.is_some());
         let mut entries = Vec::new();
         entries.extend(is_own.then(|| nomination_entry(nomination, self.call.closing.as_ref())));
         entries.extend(proposer.map(|proposer| proposer_entry(nomination.number, proposer)));
-        let supports = nomination.supports.iter().filter(|support| support.by.is(label));
+        let supports = nomination.supports.iter().filter(|support| is_by(&support.by, subject));
         entries.extend(supports.map(|support| support_entry(nomination.number, support)));
         entries.into_iter().filter_map(|entry| entry.text).collect()
     }
 
     /// Returns the nominations that name a member, without that member. An admitted candidate stays, as they do on the ballot.
-    pub(super) fn without(&self, label: &str) -> Result<Vec<Nomination>, Problem> {
+    pub(super) fn without(&self, subject: &DataSubject) -> Result<Vec<Nomination>, Problem> {
         let mut all = Vec::new();
         for known in &self.nominations {
             let mut changed = known.clone();
-            if let Some(proposer) = changed.proposer.as_mut().filter(|proposer| proposer.is(label)) {
+            if let Some(proposer) = changed.proposer.as_mut().filter(|proposer| is_by(proposer, subject)) {
                 *proposer = erased(&proposer_entry(known.number, proposer))?;
             }
-            for support in changed.supports.iter_mut().filter(|support| support.by.is(label)) {
-                *support = Support { by: erased(&support_entry(known.number, support))?, sequence: 0, values: Vec::new() };
+            for support in changed.supports.iter_mut().filter(|support| is_by(&support.by, subject)) {
+                *support = Support {
+                    by: erased(&support_entry(known.number, support))?,
+                    sequence: 0,
+                    values: Vec::new(),
+                    had_left: false,
+                };
             }
-            if known.nominee_label() == Some(label) && !known.is_admitted() {
+            if is_for(known, subject) && !known.is_admitted() {
                 let erased = Some(nomination_entry(known, self.call.closing.as_ref()).hash().map_err(Problem::internal)?);
                 (changed.name, changed.text, changed.ballot_names) = (String::new(), String::new(), Vec::new());
                 (changed.nominee, changed.photo, changed.decision) = (None, None, None);

@@ -1,6 +1,5 @@
 //! The service that keeps the nominations of all elections.
 
-use std::collections::HashMap;
 use std::sync::Arc;
 
 use voting_api::codes::Code;
@@ -24,8 +23,9 @@ use voting_gateway_rolls::roll::{Rolls, Voter};
 
 use super::acts::Moment;
 use super::admission::Visitor;
-use super::book::{Actor, Book, Call, Member, Nomination, Nominee, Post};
-use super::leavers::{Leavers, may_be_same_person};
+use super::book::{Actor, Book, Call, Member, Nomination, Post};
+use super::leavers::Leavers;
+use super::person::Person;
 use super::reserved::ReservedSeat;
 use super::support::Tally;
 use super::{storage, view};
@@ -206,40 +206,21 @@ impl Nominations {
 
     /// Returns those in the book who are no longer on the roll or in their group. They count again if they come back.
     async fn departed(&self, book: &Book) -> Result<Leavers, Problem> {
-        let mut leavers = Leavers::default();
         if book.nominations.is_empty() {
-            return Ok(leavers);
+            return Ok(Leavers::default());
         }
         let roll = self.rolls.directory(book.election).await?;
-        let mut names = HashMap::<&str, Option<&str>>::new();
-        let mut people = Vec::new();
-        for nomination in &book.nominations {
-            people.extend(nomination.supports.iter().map(|support| (&support.by.label, &support.by.name)));
-            if let Some(proposer) = &nomination.proposer {
-                people.push((&proposer.label, &proposer.name));
-            }
-            if let Some(Nominee { label: Some(label), name, .. }) = &nomination.nominee {
-                people.push((label, name));
-            }
-        }
-        names.extend(people.iter().map(|(label, _)| (label.as_str(), None)));
-        for (label, name) in roll.names() {
-            if let Some(known) = names.get_mut(label) {
-                *known = Some(name);
-            }
-        }
-        for (label, name) in people {
-            if !names[label.as_str()].is_some_and(|on_roll| may_be_same_person(on_roll, name)) {
-                leavers.of_roll.insert((label.clone(), name.clone()));
-            }
-        }
+        let mut leavers = Leavers::from_roll(
+            &book.people(),
+            roll.entries().map(|(label, name, fingerprint)| Person { label, name, fingerprint }),
+        );
         let Some(groups) = book.call.rules.may_stand.as_deref() else { return Ok(leavers) };
         for nomination in &book.nominations {
-            if let Some(Nominee { label: Some(label), name, .. }) = &nomination.nominee
-                && !leavers.has_left_roll(label, name)
-                && !self.member(&book.call, &Voter::new(label)).await?.is_in(Some(groups))
+            if let Some(nominee) = nomination.nominated_member()
+                && !leavers.has_left_roll(nominee)
+                && !self.member(&book.call, &Voter::new(nominee.label)).await?.is_in(Some(groups))
             {
-                leavers.of_groups.insert(label.clone());
+                leavers.of_groups.insert(nomination.number);
             }
         }
         Ok(leavers)
@@ -269,7 +250,7 @@ impl Nominations {
             Err(problem) if problem.is(Code::InvalidRequest) => Vec::new(), // several members share this address
             Err(problem) => return Err(problem),
         };
-        Ok(Member { label: voter.label.clone(), name: voter.name.clone(), groups })
+        Ok(Member::new(voter, groups))
     }
 
     /// Applies an act to the newest book, and stores the outcome. `photo` goes with it. The ballot follows in [`Self::follow`].

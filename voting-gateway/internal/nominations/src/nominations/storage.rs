@@ -19,6 +19,7 @@ use voting_gateway_base::store::{RecordKind, Stored, from_json, to_json, was_wri
 
 use super::book::{Book, Call, Nomination};
 use super::leavers::Leavers;
+use super::person::DataSubject;
 
 /// Attempts at a write. Each one that fails has lost to another gateway's.
 pub(super) const MAX_ATTEMPTS: usize = 100;
@@ -98,11 +99,15 @@ pub(super) async fn erase(store: &dyn Store, election: ElectionId) -> Result<(),
 }
 
 /// Returns a member's part in an election's nominations.
-pub async fn of_member(store: &dyn Store, election: &ElectionState, label: &str) -> Result<Vec<MemberNomination>, StoreError> {
+pub async fn of_member(
+    store: &dyn Store,
+    election: &ElectionState,
+    subject: &DataSubject,
+) -> Result<Vec<MemberNomination>, StoreError> {
     let Some((book, _)) = read(store, election.id()).await? else { return Ok(Vec::new()) };
     let mut parts = Vec::new();
     for nomination in &book.nominations {
-        let entries = book.entries_about(nomination, label);
+        let entries = book.entries_about(nomination, subject);
         if !entries.is_empty() {
             let title = election.definition().title.clone();
             let name = nomination.name.clone();
@@ -113,10 +118,10 @@ pub async fn of_member(store: &dyn Store, election: &ElectionState, label: &str)
 }
 
 /// Erases a member from an election's nominations. The record keeps its hash.
-pub async fn erase_member(store: &dyn Store, election: ElectionId, label: &str) -> Result<(), Problem> {
+pub async fn erase_member(store: &dyn Store, election: ElectionId, subject: &DataSubject) -> Result<(), Problem> {
     for _ in 0..MAX_ATTEMPTS {
         let Some((book, unchanged)) = read(store, election).await? else { return Ok(()) };
-        let changed = book.without(label)?;
+        let changed = book.without(subject)?;
         if changed.is_empty() || write(store, (election, &book.call), unchanged, &changed, None).await? {
             return Ok(());
         }

@@ -8,48 +8,64 @@ use std::collections::{HashMap, HashSet};
 use voting_api::{NominationStatus, SupportObstacle};
 
 use super::book::{Book, Member, Nomination, Support};
+use super::person::Person;
 
 /// An index of a book's support.
 pub(super) struct Tally<'a> {
     pub(super) book: &'a Book,
-    /// The labels of the members who have accepted a nomination that is alive.
-    candidates: HashSet<&'a str>,
-    /// For each post and member, their newest support and its nomination. Where support is exclusive, only that one counts: a
-    /// refused nomination frees its supporters, and does not get them back if the office changes its mind.
-    newest: HashMap<(Option<u16>, &'a str), (u64, &'a Nomination)>,
+    /// By label, the members who have accepted a nomination that is alive. Several people may have had one label.
+    candidates: HashMap<&'a str, Vec<Person<'a>>>,
+    /// By label, the support that was given where it is exclusive. For each post and person, only the newest counts: a refused
+    /// nomination frees its supporters, and does not get them back if the office changes its mind.
+    choices: HashMap<&'a str, Vec<(&'a Support, &'a Nomination)>>,
 }
 
 impl<'a> Tally<'a> {
     pub(super) fn of(book: &'a Book) -> Self {
-        let standing = book.nominations.iter().filter(|nomination| nomination.is_alive() && nomination.has_consent());
-        let mut newest: HashMap<(Option<u16>, &'a str), (u64, &'a Nomination)> = HashMap::new();
+        let mut tally = Self { book, candidates: HashMap::new(), choices: HashMap::new() };
         for nomination in &book.nominations {
-            for support in nomination.supports.iter().filter(|support| support.by.erased.is_none()) {
-                let known = newest.entry((nomination.post, support.by.label.as_str())).or_insert((support.sequence, nomination));
-                if known.0 < support.sequence {
-                    *known = (support.sequence, nomination);
+            if let Some(nominee) = nomination.nominated_member()
+                && nomination.is_alive()
+                && nomination.has_consent()
+            {
+                tally.candidates.entry(nominee.label).or_default().push(nominee);
+            }
+            if book.call.rules_for(nomination.post).exclusive_support != Some(true) {
+                continue;
+            }
+            for support in &nomination.supports {
+                // Such support can neither count nor be withdrawn, so it must not bind somebody who comes back.
+                let is_void = nomination.is_admitted() && support.had_left;
+                if support.by.erased.is_none() && !is_void {
+                    tally.choices.entry(&support.by.label).or_default().push((support, nomination));
                 }
             }
         }
-        Self { book, candidates: standing.filter_map(Nomination::nominee_label).collect(), newest }
+        tally
     }
 
     /// Returns each support of a nomination, with the reason why it does not count.
     pub(super) fn judged<'n>(&self, nomination: &'n Nomination) -> Vec<(&'n Support, Option<SupportObstacle>)> {
         let must_differ = self.book.call.rules_for(nomination.post).supporters_differ_in.is_some();
-        let (mut seen, mut judged) = (HashSet::<&str>::new(), Vec::new());
+        let mut seen = HashSet::<&str>::new();
+        let mut counted = HashSet::new();
+        let mut judged = Vec::new();
         for support in nomination.supports.iter().filter(|support| support.by.erased.is_none()) {
             let is_alike = support.values.is_empty() || support.values.iter().any(|value| seen.contains(value.as_str()));
-            let obstacle = if !nomination.is_admitted() && self.book.departed.has_left_roll(&support.by.label, &support.by.name) {
+            let supporter = support.by.person();
+            let has_left = if nomination.is_admitted() { support.had_left } else { self.book.departed.has_left_roll(supporter) };
+            // A number counts once, even if the roll fits two of its holders.
+            let obstacle = if has_left || counted.contains(supporter.label) {
                 Some(SupportObstacle::NotEntitled)
-            } else if self.is_barred_candidate(nomination, &support.by.label) {
+            } else if self.is_barred_candidate(nomination, supporter) {
                 Some(SupportObstacle::Candidate)
-            } else if self.other_choice_is_alive(nomination, &support.by.label).is_some() {
+            } else if self.other_choice_is_alive(nomination, supporter).is_some() {
                 Some(SupportObstacle::SupportsAnother)
             } else if must_differ && is_alike {
                 Some(SupportObstacle::SameGroup)
             } else {
                 seen.extend(support.values.iter().map(String::as_str));
+                counted.insert(supporter.label);
                 None
             };
             judged.push((support, obstacle));
@@ -67,13 +83,14 @@ impl<'a> Tally<'a> {
 
     /// Returns the rule that keeps a member from supporting a nomination. Sharing a group does not: the other may withdraw.
     pub(super) fn obstacle_to(&self, nomination: &Nomination, member: &Member) -> Option<SupportObstacle> {
-        if nomination.nominee_label() == Some(member.label.as_str()) {
+        let person = member.person();
+        if nomination.nominated_member().is_some_and(|nominee| nominee.is(person)) {
             Some(SupportObstacle::OwnNomination)
         } else if !member.is_in(self.book.call.rules_for(nomination.post).may_support.as_deref()) {
             Some(SupportObstacle::NotEntitled)
-        } else if self.is_barred_candidate(nomination, &member.label) {
+        } else if self.is_barred_candidate(nomination, person) {
             Some(SupportObstacle::Candidate)
-        } else if self.other_choice_is_alive(nomination, &member.label) == Some(true) {
+        } else if self.other_choice_is_alive(nomination, person) == Some(true) {
             Some(SupportObstacle::SupportsAnother)
         } else {
             None
@@ -81,8 +98,8 @@ impl<'a> Tally<'a> {
     }
 
     /// Whether a member has supported another nomination since, so that their support of this one no longer counts.
-    pub(super) fn has_moved_on(&self, nomination: &Nomination, label: &str) -> bool {
-        self.other_choice_is_alive(nomination, label).is_some()
+    pub(super) fn has_moved_on(&self, nomination: &Nomination, person: Person<'_>) -> bool {
+        self.other_choice_is_alive(nomination, person).is_some()
     }
 
     pub(super) fn status(&self, nomination: &Nomination) -> NominationStatus {
@@ -110,16 +127,19 @@ impl<'a> Tally<'a> {
         self.book.nominations.iter().filter(|nomination| self.status(nomination) == NominationStatus::Ready).collect()
     }
 
-    fn is_barred_candidate(&self, nomination: &Nomination, label: &str) -> bool {
-        nomination.post.is_some() && self.book.call.rules.candidates_may_support == Some(false) && self.candidates.contains(label)
+    fn is_barred_candidate(&self, nomination: &Nomination, person: Person<'_>) -> bool {
+        if nomination.post.is_none() || self.book.call.rules.candidates_may_support != Some(false) {
+            return false;
+        }
+        self.candidates.get(person.label).into_iter().flatten().any(|candidate| self.book.is_same_person(*candidate, person))
     }
 
     /// Returns `None` unless support is exclusive, and the member's newest is for another nomination.
-    fn other_choice_is_alive(&self, nomination: &Nomination, label: &str) -> Option<bool> {
-        if self.book.call.rules_for(nomination.post).exclusive_support != Some(true) {
-            return None;
-        }
-        let (_, chosen) = self.newest.get(&(nomination.post, label))?;
+    fn other_choice_is_alive(&self, nomination: &Nomination, person: Person<'_>) -> Option<bool> {
+        let of_label = self.choices.get(person.label)?.iter();
+        let own = of_label
+            .filter(|(support, chosen)| chosen.post == nomination.post && self.book.is_same_person(support.by.person(), person));
+        let (_, chosen) = own.max_by_key(|(support, _)| support.sequence)?;
         (chosen.number != nomination.number).then(|| chosen.is_alive())
     }
 }

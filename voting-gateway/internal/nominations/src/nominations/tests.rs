@@ -1,3 +1,7 @@
+mod handover_tests;
+
+use std::collections::BTreeSet;
+
 use serde_json::{Value, from_value, json};
 use voting_api::codes::Code;
 use voting_api::{
@@ -18,6 +22,7 @@ use super::acts::{Candidate, Moment};
 use super::book::{Actor, Book, Member, Nomination};
 use super::call::{self, Scope};
 use super::leavers::Leavers;
+use super::person::DataSubject;
 use super::support::Tally;
 
 const ELECTION: ElectionId = ElectionId([1; 16]);
@@ -50,7 +55,7 @@ fn book(rules: &Value) -> Book {
 fn person(name: &str) -> Member {
     let employer = if matches!(name, "Ben" | "Cem") { "Acme" } else { name };
     let groups = vec![voting_api::MemberGroup::new("Employer", employer)];
-    Member { label: name.to_lowercase(), name: name.to_owned(), groups }
+    Member { label: name.to_lowercase(), name: name.to_owned(), fingerprint: None, groups }
 }
 
 fn member(name: &str) -> Actor {
@@ -445,7 +450,7 @@ fn the_words_of_the_record_never_change() {
 #[test]
 fn erasing_a_member_keeps_the_hash() {
     let mut book = closed_book();
-    for changed in book.without("ben").unwrap() {
+    for changed in book.without(&DataSubject::new(BTreeSet::from(["ben".to_owned()]), None, None)).unwrap() {
         book.put(changed);
     }
     let closing = book.call.closing.as_ref().unwrap();
@@ -461,7 +466,7 @@ fn a_nominee_who_has_left_the_roll_stands_only_where_outsiders_may() {
         let admitted = book.stand("Ada");
         let waiting = book.stand("Ben");
         book.admit(admitted).unwrap();
-        book.departed.of_roll.extend(["Ada", "Ben"].map(|name| (name.to_lowercase(), name.to_owned())));
+        book.departed = Leavers::from_roll(&book.people(), std::iter::empty());
         assert_eq!(book.admit(waiting).is_ok(), outsiders);
         book.refuse(waiting);
         assert_eq!(book.closing(Vec::new(), true, on(5).now).is_ok(), outsiders);

@@ -11,7 +11,7 @@ use voting_gateway_base::kept_responses::forget_responses;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_mail::template::Kind;
 use voting_gateway_mailings::mail::queue::Delivery;
-use voting_gateway_nominations::nominations::storage as nominations;
+use voting_gateway_nominations::nominations::{DataSubject, storage as nominations};
 use voting_gateway_rolls::roll::{Voter, typed_label};
 
 use super::service::Erasures;
@@ -35,14 +35,17 @@ impl Erasures {
     /// Collects what is stored about the member with this number or address. They need not be in the member list.
     pub async fn dossier(&self, typed: &str) -> Result<Dossier, Problem> {
         let label = typed_label(typed);
-        let (member, labels) = match self.members.find(&label).await? {
-            Some((member, labels)) => (Some(member), labels),
-            None => (None, BTreeSet::from([label])),
-        };
+        let member = self.members.find(&label).await?.map(|(member, _)| member);
+        let known = self.members.known(&label).await?;
+        let labels = known.as_ref().map_or_else(|| BTreeSet::from([label]), |known| known.labels.iter().cloned().collect());
         let listings = self.listings(&labels).await?;
         let mut parts = Vec::new();
-        for (election, label) in self.labels_in_calls(&labels).await? {
-            parts.extend(nominations::of_member(self.store.as_ref(), &election, &label).await?);
+        for (election, on_roll) in self.entries_in_calls(&labels).await? {
+            // Of somebody who has left the member list, only the rolls say who they are.
+            let newest = listings.last().map(|listing| &listing.voter);
+            let described = known.as_ref().map(|known| &known.voter).or(on_roll.as_ref()).or(newest);
+            let subject = DataSubject::new(labels.clone(), described, on_roll.as_ref());
+            parts.extend(nominations::of_member(self.store.as_ref(), &election, &subject).await?);
         }
         if member.is_none() && listings.is_empty() && parts.is_empty() {
             return Err(Problem::new(Code::UnknownMember, "neither the member list nor any roll has this number or address"));
@@ -52,12 +55,13 @@ impl Erasures {
 
     /// Erases a member from the member list and from nominations. Rolls keep their copies, because their elections depend on them.
     pub async fn erase_member(&self, typed: &str) -> Result<MemberErased, Problem> {
-        let (member, labels) = self.members.find(&typed_label(typed)).await?.ok_or(Code::UnknownMember)?;
+        let member = self.members.known(&typed_label(typed)).await?.ok_or(Code::UnknownMember)?;
+        let labels: BTreeSet<String> = member.labels.into_iter().collect();
         self.check_holds().await?;
         self.order_purge().await?;
         // Once the list has lost them, a repetition would not find them.
-        self.erase_nominations(&labels).await?;
-        self.members.remove(&member.label, None).await?;
+        self.erase_nominations(&member.voter, &labels).await?;
+        self.members.remove(&member.voter.label, None).await?;
         self.erase_deleted_drafts().await?;
         forget_responses(self.store.as_ref()).await?;
         let in_files = (!self.store.purge().await?).then_some(Remainder::StoreFiles);
@@ -72,24 +76,24 @@ impl Erasures {
     }
 
     /// Erases what somebody has proposed, stood for and supported, except in elections that are on hold.
-    async fn erase_nominations(&self, labels: &BTreeSet<String>) -> Result<(), Problem> {
+    async fn erase_nominations(&self, member: &Voter, labels: &BTreeSet<String>) -> Result<(), Problem> {
         let store = self.store.as_ref();
-        for (election, label) in self.labels_in_calls(labels).await? {
+        for (election, on_roll) in self.entries_in_calls(labels).await? {
             if !matches!(storage::stage(store, election.id()).await?, Stage::Held(_)) {
-                nominations::erase_member(store, election.id(), &label).await?;
+                let subject = DataSubject::new(labels.clone(), Some(member), on_roll.as_ref());
+                nominations::erase_member(store, election.id(), &subject).await?;
             }
         }
         Ok(())
     }
 
-    /// Returns each election that has nominations, with each label that they may have for this person, who may have left its roll.
-    async fn labels_in_calls(&self, labels: &BTreeSet<String>) -> Result<Vec<(Arc<ElectionState>, String)>, Problem> {
+    /// Returns each election that has nominations, with the entry that its roll has under one of these labels.
+    async fn entries_in_calls(&self, labels: &BTreeSet<String>) -> Result<Vec<(Arc<ElectionState>, Option<Voter>)>, Problem> {
         let mut found = Vec::new();
         for id in nominations::called(self.store.as_ref(), None).await? {
             let Some(election) = self.ledgers.chains().election(id) else { continue };
-            let mut known_as = labels.clone();
-            known_as.extend(self.voter_among(&election, labels).await?.map(|voter| voter.label));
-            found.extend(known_as.into_iter().map(|label| (Arc::clone(&election), label)));
+            let on_roll = self.voter_among(&election, labels).await?;
+            found.push((election, on_roll));
         }
         Ok(found)
     }

@@ -22,7 +22,7 @@ use voting_gateway_lists::columns::display_address;
 use voting_gateway_lists::search::{Search, Searchable, plain_spelling};
 
 use super::contact::{ContactMethod, LetterMark};
-use super::{PATH_PREFIX, Voter, find, stamp, tag};
+use super::{Fingerprint, PATH_PREFIX, Voter, find, stamp, tag};
 
 /// How long a directory is cached after its last use.
 const IDLE_TTL: Duration = Duration::from_secs(60);
@@ -42,6 +42,8 @@ pub(super) struct Person {
     pub(super) email: Option<Box<str>>,
     pub(super) contact: ContactMethod,
     pub(super) mark: LetterMark,
+    has_name: bool,
+    fingerprint: Option<Fingerprint>,
     bucket: char,
 }
 
@@ -78,13 +80,15 @@ pub struct Page {
 impl Person {
     fn of(voter: Voter, bucket: char) -> Self {
         let (contact, mark) = (ContactMethod::of(&voter), LetterMark::of(&voter));
-        let name = plain_spelling(if voter.name.is_empty() { &voter.label } else { &voter.name }).into_boxed_str();
+        let has_name = !voter.name.is_empty();
+        let fingerprint = voter.fingerprint();
+        let name = plain_spelling(if has_name { &voter.name } else { &voter.label }).into_boxed_str();
         let email = voter.email.filter(|email| !email.is_empty() && *email != voter.label).map(String::into_boxed_str);
         let (shown_label, shown_email) = (display_address(&voter.label), display_address(email.as_deref().unwrap_or_default()));
         let stored_label = if shown_label == voter.label { "" } else { voter.label.as_str() };
         let by_address = Searchable::of(&[shown_label.as_str(), shown_email.as_str(), stored_label]);
         let by_name = Searchable::of(&[voter.name.as_str()]);
-        Self { name, label: voter.label.into_boxed_str(), by_name, by_address, email, contact, mark, bucket }
+        Self { name, label: voter.label.into_boxed_str(), by_name, by_address, email, contact, mark, has_name, fingerprint, bucket }
     }
 
     pub(super) fn is_called(&self, name: &str) -> bool {
@@ -101,9 +105,9 @@ impl Directory {
         &self.people
     }
 
-    /// Returns each label with the plain spelling of its name, or of itself if it has none.
-    pub fn names(&self) -> impl Iterator<Item = (&str, &str)> {
-        self.people.iter().map(|person| (&*person.label, &*person.name))
+    /// Returns each label with the plain spelling of its name, which may be empty, and its fingerprint.
+    pub fn entries(&self) -> impl Iterator<Item = (&str, &str, Option<Fingerprint>)> {
+        self.people.iter().map(|person| (&*person.label, if person.has_name { &*person.name } else { "" }, person.fingerprint))
     }
 
     /// Labels of those whom mail does not reach, in order of name.

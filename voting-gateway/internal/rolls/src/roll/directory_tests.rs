@@ -25,7 +25,7 @@ async fn slip_in(store: &MemoryStore, label: &str) {
 }
 
 async fn labels(directories: &Directories, store: &MemoryStore) -> String {
-    directories.get(store, ELECTION).await.unwrap().names().map(|(label, _)| label).collect()
+    directories.get(store, ELECTION).await.unwrap().entries().map(|(label, ..)| label).collect()
 }
 
 #[tokio::test]

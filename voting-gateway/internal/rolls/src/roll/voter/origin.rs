@@ -36,10 +36,30 @@ pub struct LinkOrigin {
 }
 
 /// Short hashes of a name and an address. They show a change without keeping what was corrected.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub(in crate::roll) struct Details {
     name: u32,
     address: u32,
+}
+
+/// Who had an entry at one moment. A record outside the roll keeps it, to ask later whether the entry is still that person's.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+pub struct Fingerprint {
+    details: Details,
+    /// Whether the address is an email address.
+    has_email: bool,
+}
+
+impl Fingerprint {
+    /// Whether an entry that changes from this to `later` passes to another person.
+    pub fn is_somebody_else(self, later: Option<Self>) -> bool {
+        self.details.is_somebody_else(later.map(|later| later.details))
+    }
+
+    /// Whether both have the same email address.
+    pub const fn has_email_of(self, other: Self) -> bool {
+        self.has_email && self.details.address == other.details.address
+    }
 }
 
 impl Details {
@@ -154,6 +174,11 @@ impl Voter {
     pub fn is_renamed(&self) -> bool {
         let Some((first, now)) = self.origin.made_for.zip(self.details()) else { return false };
         first.name != now.name && first.name != short_hash("")
+    }
+
+    /// Returns `None` if the entry has neither a name nor an address.
+    pub fn fingerprint(&self) -> Option<Fingerprint> {
+        Some(Fingerprint { details: self.details()?, has_email: self.mail_address().is_some() })
     }
 
     pub(in crate::roll) fn details(&self) -> Option<Details> {
