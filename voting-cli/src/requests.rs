@@ -1,7 +1,6 @@
 //! Requests that a second organiser must agree to: adding late voters, striking voters, and withdrawing a candidate.
 
 use voting_client::api::ChangeRisk;
-use voting_client::api::full::WithdrawalRequest;
 use voting_client::office::Election;
 use voting_core::ElectionId;
 use voting_core::election::Phase;
@@ -12,8 +11,6 @@ use crate::output::Output;
 
 /// The state of a request that nobody has answered.
 const ASKED: &str = "asked";
-/// The state of a withdrawal that has taken effect.
-const LEFT_OUT: &str = "left-out";
 
 /// Says who can agree to a request that has just been made.
 pub(crate) fn note_who_can_agree(id: ElectionId, out: &Output) {
@@ -45,7 +42,8 @@ pub(crate) async fn warn_of_unanswered(election: &Election, out: &Output) -> boo
 /// ballot calls this first, and so does one that publishes a result.
 pub(crate) async fn warn_of_unanswered_withdrawal(election: &Election, out: &Output) -> bool {
     let Ok(all) = election.withdrawals_full().await else { return false };
-    if !all.requests.iter().any(|request| is_pending(request, &all.requests)) {
+    // An older gateway gives only the state.
+    if !all.requests.iter().any(|request| request.pending.unwrap_or(request.state == ASKED)) {
         return false;
     }
     let fate = if is_too_late_to_withdraw(election).await {
@@ -55,6 +53,14 @@ pub(crate) async fn warn_of_unanswered_withdrawal(election: &Election, out: &Out
     };
     out.warn(format!("a request to withdraw a candidate is unanswered, {fate}: voting elections withdraw {}", election.id()));
     true
+}
+
+/// Warns a teller or a trustee that a request to withdraw a candidate is unanswered. They may not read the request itself.
+pub(crate) fn warn_before_counting(out: &Output) {
+    out.warn(
+        "a request to withdraw a candidate is unanswered, so they can still be elected. It lapses once the vote is counted: \
+         ask an organiser whether to wait",
+    );
 }
 
 /// Like [`warn_of_unanswered_withdrawal`], for a command that would not ask for confirmation otherwise.
@@ -73,13 +79,6 @@ pub(crate) async fn confirm_unanswered_withdrawal(
 /// Whether an election is known to be counted or cancelled.
 pub(crate) async fn is_too_late_to_withdraw(election: &Election) -> bool {
     election.show().await.is_ok_and(|shown| shown.election.phase > Phase::Closed)
-}
-
-/// Whether a request is unanswered, and no other has left the same candidate out.
-fn is_pending(request: &WithdrawalRequest, all: &[WithdrawalRequest]) -> bool {
-    let is_granted =
-        |other: &WithdrawalRequest| other.state == LEFT_OUT && other.contest == request.contest && other.option == request.option;
-    request.state == ASKED && !all.iter().any(is_granted)
 }
 
 /// Warns of what agreeing to a request would do to the result, or to the secrecy of ballots.

@@ -1,6 +1,9 @@
 //! Corrects a typo, and then replaces the election.
 
-use crate::support::server::Server;
+use crate::support::Person;
+use crate::support::running::Running;
+use crate::support::server::{PASSWORD, Server};
+use crate::support::terminal::typed;
 
 #[test]
 fn a_typo_is_corrected_and_an_old_link_votes_in_the_replacement() {
@@ -68,6 +71,45 @@ fn each_step_of_a_count_warns_of_an_unanswered_withdrawal_and_takes_any_former_n
     }
     ann.wait_until(id, |election| election["awaits"] == "tie");
     ann.line("elections decide-tie Chair --winner Rob --decided-by Coin").exits(0).on_stderr(UNANSWERED);
+}
+
+#[test]
+fn a_teller_and_a_trustee_learn_only_that_a_withdrawal_is_unanswered() {
+    const UNANSWERED: &str = "a request to withdraw a candidate is unanswered, so they can still be elected";
+    let server = Server::start("");
+    let ann = server.administrator("ann@example.org");
+    let teller = Person::at(&server.url);
+    teller.with_stdin(PASSWORD, &["login", "--link", &server.invite("tom@example.org", "organiser")]).exits(0);
+    let trustee = Person::at(&server.url);
+    let key = trustee.path("trustee.key").display().to_string();
+    let named = format!("Gus={}", trustee.json(&["trustee", "keygen", &key])["public_key"].as_str().unwrap());
+    let id = ann.draft("Chair", &["--candidate", "Cyd", "--trustee", &named, "--threshold", "1", "--paper", "paper-wins"]);
+    ann.with_stdin("Member no;Name\n1;One\n2;Two\n3;Three\n4;Four\n5;Five\n", &["voters", "add", &id, "-"]).exits(0);
+    ann.line("elections helpers Chair --add tom@example.org --duty teller").exits(0);
+    ann.run(&["elections", "publish", &id, "--wait", "0"]).exits(0);
+    Running::start(&trustee, &["trustee", "ceremony", &id, "--key", &key, "--yes"]).end().exits(0);
+    ann.open(&id);
+    let links = ann.links(&id);
+    for voter in ["1", "2", "3"] {
+        ann.run(&["vote", &links[voter], "--choice", "Bob"]).exits(0);
+    }
+    ann.line("paper mark Chair --voter 4 --voter 5").exits(0);
+    ann.line("elections close Chair --wait 0").exits(0);
+    ann.line("paper settle Chair").exits(0);
+    let count = "paper count Chair --votes Ada=2";
+    let unwarned = teller.line(count).exits(0).stderr;
+    assert!(!unwarned.contains(UNANSWERED), "{unwarned}");
+
+    ann.line("elections withdraw Chair --candidate Bob --reason Illness").exits(0);
+    let counted = teller.line(count).exits(0).on_stderr(UNANSWERED).stderr;
+    assert!(!counted.contains("Illness") && !counted.contains("elections withdraw"), "{counted}");
+    assert_eq!(ann.line(count).exits(0).stderr.matches(UNANSWERED).count(), 1);
+    let decrypt = ["trustee", "decrypt", &id, "--key", &key];
+    typed(&trustee, &decrypt, &[("as trustee 1?", "n\n")]).exits(2).says(UNANSWERED).says("nothing was decrypted");
+
+    ann.line("elections withdraw Chair --decline 1").exits(0);
+    let decrypted = trustee.run(&decrypt).exits(0).says("decryption is recorded").stderr;
+    assert!(!decrypted.contains(UNANSWERED), "{decrypted}");
 }
 
 #[test]

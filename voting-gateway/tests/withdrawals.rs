@@ -76,6 +76,25 @@ async fn who_has_died_is_left_out_once_a_second_person_agrees() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_request_is_pending_until_it_is_declined_or_its_candidate_is_out() {
+    let (gateway, admin) = Gateway::with_admin().await;
+    let olga = someone(&gateway, "olga", Role::Organiser).await;
+    let id = gateway.open(&olga, |new| new["candidates"] = json!(["Ada", "Bob", "Cyd", "Dee"])).await;
+    let path = format!("/elections/{id}/withdrawals");
+    for option in [0, 0, 1, 2] {
+        let (_, request) = gateway.post(&path, Some(&olga), json!({"option": option, "reason": "Has left"})).await;
+        assert_eq!(request["pending"], true, "{request}");
+    }
+    for answer in ["1/agree", "3/decline"] {
+        assert_eq!(gateway.post(&format!("{path}/{answer}"), Some(&admin), json!({})).await.0, 200);
+    }
+    let (_, all) = gateway.get(&path, Some(&olga)).await;
+    let pending: Vec<_> = all["requests"].as_array().unwrap().iter().map(|request| request["pending"].clone()).collect();
+    assert_eq!(pending, [false, false, false, true]);
+    gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn before_the_publication_the_questions_are_changed_instead() {
     let (gateway, admin) = Gateway::with_admin().await;
     let id = gateway.draft(&admin, |_| {}).await;

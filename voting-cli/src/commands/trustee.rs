@@ -27,6 +27,7 @@ use crate::exit::{CliError, Exit, Result};
 use crate::keys::key_file_error;
 use crate::naming::{readable, resolve};
 use crate::output::{Output, fields, table};
+use crate::requests::warn_before_counting;
 use crate::signals::stop_requested;
 use crate::{bundle, state};
 
@@ -355,6 +356,9 @@ async fn decrypt(args: &DecryptArgs, context: &Context) -> Result<()> {
         }
         Some(danger) => return Err(danger.into()),
         None => {}
+    }
+    if client.secrecy_full(id).await.is_ok_and(|secrecy| secrecy.withdrawal_pending == Some(true)) {
+        warn_before_counting(out);
     }
     let despite = if restore.is_some() { " despite the restore" } else { "" };
     let what = if election.state().definition().is_mixed() { "the mixed ballots" } else { "the sums" };

@@ -160,11 +160,20 @@ impl Access {
     /// Whether the caller may read a meeting's bundle although it has the decryption of a held vote. Trustees need it for the
     /// votes that follow.
     pub(crate) async fn shows_held_votes(&self, headers: &HeaderMap, meeting: &ElectionState) -> Result<bool, Problem> {
-        let pass = headers.get(PASS_HEADER).and_then(|pass| pass.to_str().ok());
-        if pass.is_some_and(|pass| self.is_trustees_pass(pass, meeting)) {
+        if self.has_trustees_pass(headers, meeting) {
             return Ok(true);
         }
         Ok(self.shows(self.caller(headers).await?, meeting, |viewer, _, meeting| viewer.runs(meeting)).await?)
+    }
+
+    /// Whether a request has the pass of a trustee of an election, or of a vote's meeting.
+    pub(crate) fn is_from_trustee(&self, headers: &HeaderMap, election: &Arc<ElectionState>) -> bool {
+        self.has_trustees_pass(headers, &self.ledgers.meeting_of(election))
+    }
+
+    fn has_trustees_pass(&self, headers: &HeaderMap, election: &ElectionState) -> bool {
+        let pass = headers.get(PASS_HEADER).and_then(|pass| pass.to_str().ok());
+        pass.is_some_and(|pass| self.is_trustees_pass(pass, election))
     }
 
     fn is_trustees_pass(&self, pass: &str, election: &ElectionState) -> bool {

@@ -184,6 +184,7 @@ impl PaperApi {
             contests,
             teller: teller.map(|teller| teller.name().to_owned()),
             unopened: UnopenedBallots::all(election),
+            withdrawal_pending: self.0.elections.count_would_end_withdrawal(election).await?.then_some(true),
         };
         Ok(Json(status.build()))
     }

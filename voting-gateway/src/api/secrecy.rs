@@ -35,7 +35,14 @@ impl SecrecyApi {
         if election.sealed().is_none() && !is_guarded_by_people(election.definition()) {
             self.0.access.election_for(caller.as_ref(), &id).await?;
         }
-        Ok(Json(secrecy_model(&election)))
+        let mut model = secrecy_model(&election);
+        // A request is not public until it is approved.
+        if self.0.access.is_from_trustee(headers, &election) {
+            // Trustees learn their turn here, which must work while the store does not.
+            let is_pending = self.0.elections.count_would_end_withdrawal(&election).await.unwrap_or(false);
+            model.withdrawal_pending = is_pending.then_some(true);
+        }
+        Ok(Json(model))
     }
 
     /// Choose how a draft's trustees get their key
@@ -101,6 +108,7 @@ fn secrecy_model(election: &ElectionState) -> SecrecyModel {
             })
             .collect(),
         weak_threshold: election.definition().secrecy.has_weak_threshold().then_some(true),
+        withdrawal_pending: None,
     };
     model.build()
 }

@@ -6,7 +6,7 @@ use poem_openapi::param::Path;
 use poem_openapi::payload::Json;
 use voting_core::state::ElectionState;
 use voting_gateway_base::problem::Problem;
-use voting_gateway_elections::elections::withdrawals::Withdrawal;
+use voting_gateway_elections::elections::withdrawals::{Withdrawal, is_pending};
 use voting_gateway_rolls::proposals::Request;
 
 use super::elections::refuse_meeting;
@@ -81,12 +81,14 @@ impl WithdrawalsApi {
 
 fn show(election: &ElectionState, account: &Account, request: Request<Withdrawal>) -> WithdrawalRequest {
     let may_agree = request.awaits(account);
+    let pending = Some(is_pending(&request, election));
     let state = request.state("left-out").to_owned();
     let Request { number, proposal, asked, answer } = request;
     let shown = Fields::<WithdrawalRequest> {
         number,
         state,
         may_agree,
+        pending,
         risks: if answer.is_none() { proposal.risks(election) } else { Vec::new() },
         contest: proposal.contest,
         option: proposal.option,

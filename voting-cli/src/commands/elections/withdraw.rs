@@ -96,7 +96,7 @@ pub(super) async fn run(client: &Client, context: &Context, args: &WithdrawArgs)
         )
     })?;
     warn_of_risks(request.number, &request.risks, &context.out);
-    // Tellers and trustees are not shown the request, so nothing warns them.
+    // A warning stops neither a script nor somebody who has passed it already.
     if shown.phase == Phase::Closed {
         context
             .out

@@ -14,7 +14,7 @@ use crate::lists::read_file;
 use crate::mistakes;
 use crate::naming::{find_listed_option, find_question};
 use crate::output::{fields, join_with_and, pluralize, sanitize};
-use crate::requests::warn_of_unanswered_withdrawal;
+use crate::requests::{warn_before_counting, warn_of_unanswered_withdrawal};
 use crate::units::WithUnits;
 
 /// With fewer paper ballots than this, their figures say much about each voter.
@@ -98,7 +98,10 @@ pub(super) async fn run(election: &Election, args: &CountArgs, context: &Context
     if let Some(count) = count {
         warnings(count, &figures, scale).iter().for_each(|warning| out.warn(warning));
     }
-    warn_of_unanswered_withdrawal(election, out).await;
+    let is_warned = warn_of_unanswered_withdrawal(election, out).await;
+    if !is_warned && before.withdrawal_pending == Some(true) {
+        warn_before_counting(out);
+    }
     out.note("Your name and these figures will be published, even if you correct them later.");
     let summary = describe(&corrected, count, &figures, scale);
     let question = format!("{summary}These figures are final once another teller enters the same.\nEnter them?");

@@ -106,6 +106,10 @@ with_views! {
         #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         added pub unopened: Vec<UnopenedBallots>,
+        /// Present if voting has closed and a request to withdraw a candidate is pending. The count makes it lapse, so warn a teller
+        /// before they enter figures.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        added pub withdrawal_pending: Option<bool>,
     }
 }
 
@@ -141,6 +145,16 @@ impl PaperStatus {
     /// Creates a state in which nobody has voted.
     #[must_use]
     pub fn new(precedence: PaperRule, stage: PaperStage) -> Self {
-        Self { precedence, stage, marked: 0, both_ways: 0, online: 0, teller: None, contests: Vec::new(), unopened: Vec::new() }
+        Self {
+            precedence,
+            stage,
+            marked: 0,
+            both_ways: 0,
+            online: 0,
+            teller: None,
+            contests: Vec::new(),
+            unopened: Vec::new(),
+            withdrawal_pending: None,
+        }
     }
 }

@@ -32,6 +32,11 @@ with_views! {
         #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
         #[serde(skip_serializing_if = "Option::is_none")]
         added pub weak_threshold: Option<bool>,
+        /// Present if voting has closed and a request to withdraw a candidate is pending. The count makes it lapse, so warn a trustee
+        /// before they decrypt. Only a request with a trustee's key proof or link code in `X-Election-Pass` is told.
+        #[cfg_attr(feature = "openapi", oai(skip_serializing_if_is_none))]
+        #[serde(skip_serializing_if = "Option::is_none")]
+        added pub withdrawal_pending: Option<bool>,
     }
 
     /// Whether an election's personal data is erased. Only those who run the election see more than `erased_at`.
@@ -126,6 +131,7 @@ impl SecrecyModel {
             due: Vec::new(),
             mixes: Vec::new(),
             weak_threshold: None,
+            withdrawal_pending: None,
         }
     }
 }

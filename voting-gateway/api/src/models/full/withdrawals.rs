@@ -40,6 +40,9 @@ with_views! {
         #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         added pub risks: Vec<ChangeRisk>,
+        /// Whether it has neither been declined nor taken effect, and the candidate still stands. Older gateways omit it.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        added pub pending: Option<bool>,
     }
 
     /// All withdrawal requests of an election.

@@ -108,6 +108,12 @@ impl Withdrawal {
     }
 }
 
+/// Whether a request may still change who can be elected: it is neither declined nor carried out, and the candidate still stands.
+pub fn is_pending(request: &Request<Withdrawal>, election: &ElectionState) -> bool {
+    let is_settled = request.answer.as_ref().is_some_and(|answer| !answer.agrees || answer.is_done);
+    !is_settled && !request.proposal.is_applied(election)
+}
+
 impl Elections {
     /// Requests approval for a withdrawal.
     pub async fn request_withdrawal(
@@ -160,6 +166,15 @@ impl Elections {
     /// Returns an election's requests for withdrawals, oldest first.
     pub async fn withdrawal_requests(&self, id: ElectionId) -> Result<Vec<Request<Withdrawal>>, Problem> {
         Ok(self.proposals.requests(id).await?)
+    }
+
+    /// Whether an election is being counted, and finishing the count would make a pending request lapse.
+    pub async fn count_would_end_withdrawal(&self, election: &ElectionState) -> Result<bool, Problem> {
+        if election.phase() != Phase::Closed {
+            return Ok(false);
+        }
+        let requests = self.withdrawal_requests(election.id()).await?;
+        Ok(requests.iter().any(|request| is_pending(request, election)))
     }
 
     /// Names those who stand in `next`, although somebody has asked in one of the `rounds` before it to withdraw them, and nobody

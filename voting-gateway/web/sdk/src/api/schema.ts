@@ -12317,8 +12317,8 @@ export interface components {
             /** @description The contests. */
             contests: components["schemas"]["NewContest"][];
             /**
-             * @description Confirms that the candidates agree to the labels of reserved seats that their nominations lack. Without it, an announced
-             *     meeting refuses such a label with `label_not_agreed`, because its agenda is public.
+             * @description Whether the candidates agree to the labels that their nominations lack. An announced meeting's agenda is public, so with
+             *     `false` it refuses any such label with `label_not_agreed`. By default, it refuses only those of reserved seats.
              */
             labels_agreed?: boolean;
             /** @description Allows paper ballots, and says which ballot counts if somebody votes both ways. */
@@ -13604,6 +13604,11 @@ export interface components {
              *     there are none.
              */
             unopened?: components["schemas"]["UnopenedBallots"][];
+            /**
+             * @description Present if voting has closed and a request to withdraw a candidate is pending. The count makes it lapse, so warn a teller
+             *     before they enter figures.
+             */
+            withdrawal_pending?: boolean;
         };
         /**
          * PaperVersion
@@ -15394,6 +15399,11 @@ export interface components {
              *     could then obtain two results, and work out votes by comparing them. Tell voters before they cast.
              */
             weak_threshold?: boolean;
+            /**
+             * @description Present if voting has closed and a request to withdraw a candidate is pending. The count makes it lapse, so warn a trustee
+             *     before they decrypt. Only a request with a trustee's key proof or link code in `X-Election-Pass` is told.
+             */
+            withdrawal_pending?: boolean;
         };
         /**
          * @description Whether ballots are encrypted.
@@ -17233,6 +17243,8 @@ export interface components {
              *     the rules' `candidates`.
              */
             option: number;
+            /** @description Whether it has neither been declined nor taken effect, and the candidate still stands. Older gateways omit it. */
+            pending?: boolean;
             /** @description The reason. It is public. */
             reason: string;
             /** @description What agreeing now would do to the result, or to the secrecy of ballots. Omitted if nothing, and once it is answered. */

@@ -5,12 +5,12 @@ import type { WithdrawalRequest } from 'voting-sdk/api/types';
 import { Notice } from '../../ui/Notice';
 import { withdrawalsQuery } from './service';
 
+/** An older gateway gives only the state. */
+export const isPending = ({ pending, state }: WithdrawalRequest): boolean => pending ?? state === 'asked';
+
 export function useWaitingWithdrawals(id: string): WithdrawalRequest[] {
   const { data } = useQuery(withdrawalsQuery(id));
-  const requests = data?.requests ?? [];
-  const isOut = ({ contest, option }: WithdrawalRequest): boolean =>
-    requests.some((other) => other.state === 'left-out' && other.contest === contest && other.option === option);
-  return requests.filter((request) => (request.state === 'asked' || request.state === 'agreed') && !isOut(request));
+  return data?.requests.filter(isPending) ?? [];
 }
 
 interface UnansweredProps {

@@ -1,5 +1,5 @@
 /** Withdraws an option, or somebody on a closed list, after publication. One organiser requests it, and a second one approves. */
-import { useMutation, useQueryClient } from '@tanstack/react-query';
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useId, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Election, WithdrawalRequest } from 'voting-sdk/api/types';
@@ -16,8 +16,8 @@ import { AdminProblem } from './AdminProblem';
 import { SelectField } from './fields';
 import { Risks } from './Risks';
 import { listedNames, wordingOf } from './remedies/texts';
-import { answerWithdrawal, requestWithdrawal } from './service';
-import { useWaitingWithdrawals } from './UnansweredWithdrawals';
+import { answerWithdrawal, requestWithdrawal, withdrawalsQuery } from './service';
+import { isPending } from './UnansweredWithdrawals';
 
 /** Returns whoever can be withdrawn. An answer such as "Against" cannot. People on closed lists are numbered on from the last list. */
 function candidatesOf(election: Election): { value: string; label: string; isList: boolean }[] {
@@ -50,7 +50,9 @@ const effectOf = ({ contests }: Election, contest: number, option: number): 'lea
 
 /** The requests that wait for an answer. */
 export function WithdrawalRequests({ election }: { election: Election }) {
-  const waiting = useWaitingWithdrawals(election.id);
+  const { data } = useQuery(withdrawalsQuery(election.id));
+  // An approval that was interrupted needs its button, even if the candidate is out already.
+  const waiting = data?.requests.filter((request) => isPending(request) || request.state === 'agreed') ?? [];
   return waiting.map((request) => <PendingRequest key={request.number} election={election} request={request} />);
 }
 

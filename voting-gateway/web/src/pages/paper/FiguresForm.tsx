@@ -1,5 +1,5 @@
 /** A teller's form for one question. It ends with a review, because figures are final as soon as another teller's are equal. */
-import { useMutation } from '@tanstack/react-query';
+import { useMutation, useQuery } from '@tanstack/react-query';
 import { type FormEvent, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Contest } from 'voting-sdk/api/types';
@@ -16,7 +16,7 @@ import { UnansweredWithdrawals } from '../admin/UnansweredWithdrawals';
 import { FiguresTable } from './FiguresTable';
 import { PaperProblem } from './PaperProblem';
 import { Rankings } from './Rankings';
-import { enterFigures, type Figures, type PaperCount, useRefresh } from './service';
+import { enterFigures, type Figures, type PaperCount, paperQuery, useRefresh } from './service';
 import { useCells } from './useCells';
 import { useImpossible } from './useImpossible';
 
@@ -141,9 +141,21 @@ export function FiguresForm({ id, contest, count: { contest: index, mine, weight
         <FiguresTable contest={contest} figures={figures} />
         {refusal ? <Notice tone="danger">{t(refusal, sums)}</Notice> : <p>{t('final')}</p>}
         {!refusal && total < weight && <Notice tone="warning">{t('missing', sums)}</Notice>}
-        {isOrganiser && isReviewing && !refusal && <UnansweredWithdrawals id={id} />}
+        {isReviewing && !refusal && (isOrganiser ? <UnansweredWithdrawals id={id} /> : <PendingWithdrawal id={id} />)}
         {entering.error && <PaperProblem error={entering.error} />}
       </Dialog>
     </>
+  );
+}
+
+/** Warns a teller that their figures may end the time for approving a withdrawal. */
+function PendingWithdrawal({ id }: { id: string }) {
+  const t = useTranslations('paper.figures.withdrawal');
+  const { data } = useQuery(paperQuery(id));
+  if (!data?.withdrawal_pending) return null;
+  return (
+    <Notice tone="warning" title={t('title')} urgent>
+      <p>{t('body')}</p>
+    </Notice>
   );
 }

@@ -113,6 +113,8 @@ function Work({ sealing, status, keeper, onReview, onRetry }: WorkProps) {
       return <DangerWarning danger={state.danger} onAccept={state.accept} />;
     case 'struck':
       return <StruckNotice strikes={state.strikes} ballots={state.ballots} onAccept={state.accept} />;
+    case 'withdrawal':
+      return <PendingWithdrawal onSkip={state.accept} />;
     case 'tooFew':
       return <TooFew ballots={state.ballots} least={status.definition.sealing?.min_ballots ?? 0} />;
     case 'failed':
@@ -156,6 +158,21 @@ function Waiting({ sealing, status }: Pick<WorkProps, 'sealing' | 'status'>) {
     <Notice tone={hasMixed ? 'success' : 'info'} title={t(hasMixed ? 'mixed' : 'notYet')}>
       <p role="status">{t('comeBack', { count })}</p>
     </Notice>
+  );
+}
+
+function PendingWithdrawal({ onSkip }: { onSkip: () => void }) {
+  const t = useTranslations('trustee.decrypt.withdrawal');
+  return (
+    <>
+      <Notice tone="warning" title={t('title')} urgent>
+        <p>{t('body')}</p>
+        <p>{t('wait')}</p>
+      </Notice>
+      <div>
+        <Button onClick={onSkip}>{t('skip')}</Button>
+      </div>
+    </>
   );
 }
 

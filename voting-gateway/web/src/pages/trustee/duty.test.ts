@@ -15,6 +15,8 @@ interface Script {
   history?: Decrypted[];
   accepts?: boolean;
   hasNoSteps?: boolean;
+  /** Its first answers on whether a withdrawal is pending. */
+  pending?: boolean[];
 }
 
 const CLOSED = new Error('closed');
@@ -22,13 +24,18 @@ const refusal = (code: string, status = 409): Problem => new Problem({ code, sta
 const EARLIER: Decrypted = { ballotsHash: 'other', ballots: 4, at: '2030-01-01T00:00:00Z' };
 
 /** Returns what the shift did, in order. */
-function run({ turns, refusals = [], review = {}, history = [], accepts = false, hasNoSteps = false }: Script): Promise<string[]> {
+function run(script: Script): Promise<string[]> {
+  const { turns, refusals = [], review = {}, history = [], accepts = false, hasNoSteps = false, pending = [] } = script;
   const log: string[] = [];
   let duty: Duty | null = null;
   return new Promise((resolve, reject) => {
     const onActivity = (activity: Activity): void => {
       if (activity.at === 'delayed') log.push(activity.delay);
       if (activity.at === 'tooFew') log.push('too few');
+      if (activity.at === 'withdrawal') {
+        log.push('withdrawal');
+        if (accepts) activity.accept();
+      }
       if (activity.at !== 'asking' && activity.at !== 'struck') return;
       log.push(`ask ${activity.at === 'struck' ? activity.at : activity.danger.kind}`);
       if (accepts) activity.accept();
@@ -71,6 +78,7 @@ function run({ turns, refusals = [], review = {}, history = [], accepts = false,
         duty = next;
         return next;
       },
+      isWithdrawalPending: async () => pending.shift() ?? false,
       onActivity,
       onReview: () => undefined,
       onSent: async () => undefined,
@@ -87,6 +95,24 @@ describe('a shift', () => {
     expect(await run({ turns: ['mix', null, null, 'decrypt'] })).toEqual([
       ...['verify', 'begin', 'part'],
       ...['3 s', '3 s'],
+      ...['verify', 'remember these', 'shares'],
+    ]);
+  });
+
+  it('waits for the answer to a withdrawal request without downloading anything', async () => {
+    expect(await run({ turns: ['decrypt', 'decrypt', 'decrypt'], pending: [true, true] })).toEqual([
+      ...['withdrawal', '3 s', 'withdrawal', '3 s'],
+      ...['verify', 'remember these', 'shares'],
+    ]);
+  });
+
+  it('sends nothing if a withdrawal is requested while it verifies', async () => {
+    expect(await run({ turns: ['decrypt'], pending: [false, true] })).toEqual(['verify', 'withdrawal', '3 s']);
+  });
+
+  it('decrypts despite a withdrawal request if the trustee says so', async () => {
+    expect(await run({ turns: ['decrypt', 'decrypt'], pending: [true, true, true], accepts: true })).toEqual([
+      ...['withdrawal', '3 s'],
       ...['verify', 'remember these', 'shares'],
     ]);
   });

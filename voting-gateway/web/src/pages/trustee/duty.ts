@@ -60,6 +60,7 @@ export type Activity =
   | { at: 'delayed'; delay: Delay }
   | { at: 'asking'; danger: Danger; accept: () => void }
   | { at: 'struck'; strikes: Strike[]; ballots: number; accept: () => void }
+  | { at: 'withdrawal'; accept: () => void }
   | { at: 'tooFew'; ballots: number };
 
 export interface Assignment {
@@ -70,6 +71,8 @@ export interface Assignment {
   least: number;
   /** Asks the gateway what is due from this trustee. */
   turn(): Promise<Duty | null>;
+  /** Asks the gateway whether a request to withdraw a candidate is unanswered. */
+  isWithdrawalPending(): Promise<boolean>;
   onActivity(activity: Activity): void;
   onReview(review: Review): void;
   /** Called after a round has sent something. */
@@ -79,6 +82,8 @@ export interface Assignment {
 export class Shift {
   /** The sets of ballots whose strikes and dangers the trustee has accepted on this page. */
   private readonly accepted = new Set<string>();
+  /** Whether the trustee has chosen not to wait for the answer to a withdrawal request. */
+  private skipsWithdrawal = false;
 
   constructor(private readonly job: Assignment) {}
 
@@ -96,7 +101,7 @@ export class Shift {
           await job.onSent();
           continue;
         }
-        job.onActivity({ at: 'waiting' });
+        if (outcome !== 'held') job.onActivity({ at: 'waiting' });
       } catch (error) {
         if (!willPass(problemFrom(error))) throw error;
         job.onActivity({ at: 'delayed', delay: 'unreachable' });
@@ -105,8 +110,9 @@ export class Shift {
     }
   }
 
-  private async round(duty: Duty): Promise<'sent' | 'overtaken' | 'nothing' | 'tooFew'> {
+  private async round(duty: Duty): Promise<'sent' | 'overtaken' | 'nothing' | 'tooFew' | 'held'> {
     const { engine, line, history, least, onActivity, onReview } = this.job;
+    if (await this.holdForWithdrawal()) return 'held';
     const review = await engine.verify(this.begin('verify'));
     const { ballots, ballotsHash } = review;
     if (ballots < least) {
@@ -118,6 +124,8 @@ export class Shift {
     const isKnown = before.some((one) => one.ballotsHash === ballotsHash);
     if (!isKnown) await this.askAboutDangers(review, before);
     const { entries, decrypts } = await engine.steps(this.begin(duty));
+    // Verifying and mixing can take minutes, so a request may have come meanwhile.
+    if (decrypts && (await this.holdForWithdrawal())) return 'held';
     // Before anything leaves the device: a request that seems to fail may have arrived.
     if (decrypts && !isKnown) history.add({ ballotsHash, ballots, at: new Date().toISOString() });
     for (const [done, entry] of entries.entries()) {
@@ -125,6 +133,18 @@ export class Shift {
       if (!(await deliver(line, entry, (delay) => onActivity({ at: 'delayed', delay })))) return 'overtaken';
     }
     return entries.length > 0 ? 'sent' : 'nothing';
+  }
+
+  /** Tells the trustee of a request that the count would make lapse, and returns whether to wait for its answer. */
+  private async holdForWithdrawal(): Promise<boolean> {
+    const isPending = await this.job.isWithdrawalPending();
+    if (!isPending || this.skipsWithdrawal) return false;
+    const accept = (): void => {
+      this.skipsWithdrawal = true;
+      this.begin('verify');
+    };
+    this.job.onActivity({ at: 'withdrawal', accept });
+    return true;
   }
 
   private async askAboutDangers({ ballots, ballotsHash, isRestored, strikes = [] }: Review, [before]: Decrypted[]): Promise<void> {

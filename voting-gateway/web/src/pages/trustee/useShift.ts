@@ -2,6 +2,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import { useEffect, useEffectEvent, useState } from 'react';
 import { electionQuery } from '../../services/elections';
 import { postTrusteeStep } from '../../services/sealing';
+import { getSecrecy } from '../../services/secrecy';
 import type { KeeperClient } from './client';
 import { historyOf } from './device';
 import { type Activity, type Review, Shift } from './duty';
@@ -33,6 +34,11 @@ export function useShift(status: CeremonyStatus, keeper: KeeperClient, onReview:
         const { due } = await queries.fetchQuery({ ...turnsQuery(id), staleTime: 0, retry: false });
         const duty = due.find(({ trustee }) => trustee === status.number)?.duty;
         return duty === 'mix' || duty === 'decrypt' ? duty : null;
+      },
+      async isWithdrawalPending() {
+        // Only trustees are told. A cached answer may be from before this page showed the key.
+        await keeper.identify(id);
+        return (await getSecrecy(id)).withdrawal_pending ?? false;
       },
       onActivity: setState,
       onReview,
