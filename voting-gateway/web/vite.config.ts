@@ -70,7 +70,7 @@ const tablesOfForms: Plugin = {
 };
 
 /**
- * Each module gets a copy of the generated limits, and of three tiny modules. Each would otherwise be a chunk, which costs every visitor a
+ * Each module gets a copy of the generated limits, and of a few tiny modules. Each would otherwise be a chunk, which costs every visitor a
  * line in the table of routes. With copies of `absent` and `code`, a ballot does not load the parts that only later pages use.
  */
 const copiesOfLimits: Plugin = {
@@ -78,7 +78,7 @@ const copiesOfLimits: Plugin = {
   apply: 'build',
   enforce: 'pre',
   resolveId: {
-    filter: { id: /\/(api\/limits|ballot\/(absent|code)|explainsLoss|roles|services\/ownRules)$/ },
+    filter: { id: /\/(api\/limits|ballot\/(absent|code)|explainsLoss|roles|services\/ownRules|ui\/BallotCode)$/ },
     async handler(id, importer = '') {
       const found = await this.resolve(id, importer);
       return found && `${found.id}?${importer.replace(/^.*\/src\/|\W/g, '')}`;
@@ -174,7 +174,7 @@ export default defineConfig({
         codeSplitting: {
           groups: [
             { name: 'begin', tags: ['$initial'], priority: 3 },
-            { name: APPLICATION, test: /\/src\/(app\/start|api\/(dates|elections)|ui\/(?!Bars|Steps|Table)|services\/(elections|live|network|receipts)|pages\/elections\/(Grouped|PhaseChip|Turnout))|\/useQuery\.js/, priority: 2 },
+            { name: APPLICATION, test: /\/src\/(app\/start|api\/(dates|elections)|ui\/(?!BallotCode|Bars|Steps|Table)|services\/(elections|live|network|receipts)|pages\/elections\/(Grouped|PhaseChip|Turnout))|\/useQuery\.js/, priority: 2 },
             { name: BALLOT, test: /\/src\/(app\/electionUpdates|pages\/elections\/(?!Start|Facts|FrozenRoll|RollExtensions|WithdrawnOptions|roles)|ballot\/(key(?!Proof)|chains|code(?!\.ts\?)|hash|pending)|pages\/(Enter|vote\/Vote)\.|services\/(gateway|wallet)|vote\/(casting|wallet))/, priority: 1 },
             // Everything from verifying the election to showing the receipt. It loads beside the election's proof.
             { name: 'casting', test: /\/src\/(ballot\/(definition|receipt|strict)|vote\/open|pages\/(Receipt|vote\/(CastProgress|OwnFate)))\./ },

@@ -37,6 +37,8 @@ import { Unsettled } from './vote/Unsettled';
 
 const Confirmation = lazy(() => import('./partner/Confirmation'));
 
+const RETRY_MS = 5_000;
+
 /** The confirmation page, with the voter's receipt. */
 export default function Receipt() {
   const { id = '' } = useParams();
@@ -44,7 +46,11 @@ export default function Receipt() {
   const about = useTranslations('election');
   const casting = useTranslations('cast');
   const account = useAccount();
-  const { data, error, isLoading } = useQuery(electionQuery(id));
+  const { data, error, isLoading } = useQuery({
+    ...electionQuery(id),
+    // The voter must still hear of a withdrawal that came while their ballot was waiting for the network.
+    refetchInterval: ({ state }) => state.error !== null && problemFrom(state.error).isTransient && RETRY_MS,
+  });
   const election = useTranslated(data);
   const live = useLive('me', reduceMe);
   const hash = live.data?.find((own) => own.election_id === id)?.ballot_hash;
@@ -142,7 +148,8 @@ export default function Receipt() {
   const counts = isLast && verdict === 'recorded' && (fate.data ? fate.data === 'counts' : !fate.error && !isContradicted);
   // A ballot that had to wait for the network is sent as it was, even if somebody on it has withdrawn meanwhile.
   const withdrawals = election?.withdrawals ?? [];
-  const isDone = counts && !onPaper && standing?.proxies_left === 0 && withdrawals.length === 0;
+  const mayHaveMissedOne = !!election?.sealing && error !== null;
+  const isDone = counts && !onPaper && standing?.proxies_left === 0 && withdrawals.length === 0 && !mayHaveMissedOne;
   // The gateway may be about to name a ballot that was cast on another device.
   if (receipt.data === null && !live.data && !live.error && !live.stale) return <Skeleton />;
   return (
@@ -159,7 +166,7 @@ export default function Receipt() {
               <p>{t('another')}</p>
             </Unsettled>
             {onPaper || <FateNotice fate={fate.data} />}
-            <LeftOut withdrawals={withdrawals} />
+            <LeftOut withdrawals={withdrawals} isCast />
             {fate.error && <ProblemNotice error={fate.error} onRetry={() => void fate.refetch()} />}
             {election?.proxies && <Extra part="proxies" election={election} brief isAfterOwn />}
             {election?.phase === 'open' && (
@@ -169,7 +176,8 @@ export default function Receipt() {
                     ? t.rich('next', { time: () => <TimeText iso={election.closes_at} /> })
                     : t('nextByHand')}
                 </p>
-                {mayVote && (
+                {/* The standing may still be from before the ballot. */}
+                {mayVote && election.revote === 'last-counts' && (
                   <p>
                     {t('revote')} <Link href={`${path}/vote`}>{t('toVote')}</Link>
                   </p>

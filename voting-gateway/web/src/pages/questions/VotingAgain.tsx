@@ -9,7 +9,7 @@ export function VotingAgain({ id }: { id: string }): ReactNode {
   return (
     <Notice>
       <p>
-        <span>{t('vote.again')}</span> <Link href={`/app/elections/${id}/receipt`}>{t('election.receipt')}</Link>
+        <span>{t('questions.again')}</span> <Link href={`/app/elections/${id}/receipt`}>{t('election.receipt')}</Link>
       </p>
     </Notice>
   );

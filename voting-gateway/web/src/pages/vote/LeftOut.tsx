@@ -3,12 +3,19 @@ import { useTranslations } from 'use-intl';
 import type { Withdrawal } from 'voting-sdk/api/types';
 import { Notice } from '../../ui/Notice';
 
+interface LeftOutProps {
+  withdrawals: readonly Withdrawal[];
+  /** Whether the ballot is recorded. The page does not know its choices then, so every voter gets the same words. */
+  isCast?: boolean;
+}
+
 /** Names those who can no longer be elected. */
-export function LeftOut({ withdrawals }: { withdrawals: readonly Withdrawal[] }): ReactNode {
+export function LeftOut({ withdrawals, isCast }: LeftOutProps): ReactNode {
   const t = useTranslations('vote');
   return withdrawals.map(({ contest, option, name, reason }) => (
     <Notice key={`${contest}-${option}`} tone="warning" title={name} urgent>
       <p>{t('leftOut', { reason })}</p>
+      {isCast && <p>{t('notCounted', { name })}</p>}
     </Notice>
   ));
 }

@@ -67,7 +67,7 @@ export function Ballots({ seat, standing, vote, election, mandates, losses, isBy
         <Recorded seat={seat} vote={vote} rules={election} mandates={mandates} left={left} losses={losses} withOwn={withOwn} />
       </div>
       {/* A ballot that had to wait for the network was sent as it was, even if somebody on it had withdrawn meanwhile. */}
-      {withOwn && election && isDone && <LeftOut withdrawals={election.withdrawals} />}
+      {withOwn && election && isDone && <LeftOut withdrawals={election.withdrawals} isCast />}
       {/* It stays mounted, so that the choices are still there if the ballot cannot be sent. */}
       {election && asked.length > 0 && (
         <div hidden={isCasting}>

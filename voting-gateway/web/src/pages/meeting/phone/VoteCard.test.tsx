@@ -103,4 +103,5 @@ it('tells a member whose ballot is recorded of a withdrawal', async () => {
   await show(<Phone />, ['phone']);
   fireEvent.click(await screen.findByText('Withdraw'));
   expect((await screen.findByRole('alert')).textContent).toMatch(/Bob.*Can no longer be elected: “Has moved”/);
+  screen.getByText(/If you chose Bob, that choice is not counted/);
 });
