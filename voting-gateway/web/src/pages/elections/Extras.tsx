@@ -7,6 +7,8 @@ import type { Contest, Election } from 'voting-sdk/api/types';
 import { rulesOf } from 'voting-sdk/bylaws/rulesOf';
 import { ErrorBoundary } from '../../app/ErrorBoundary';
 import { withTexts } from '../../i18n/sections';
+import { Notice } from '../../ui/Notice';
+import { excerptsOf } from '../mistakes/excerpts';
 import type { RemarksProps } from '../mistakes/Remarks';
 
 export const Extra = lazy(() => withTexts('questions', () => import('../questions/Extra')));
@@ -38,10 +40,18 @@ export const QuestionTerms = (props: { election: Election; contest: Contest; isA
 export const Wording = ({ contest }: { contest: Contest }): ReactNode =>
   contest.text || contest.attachments?.length ? <Extra part="wording" contest={contest} /> : null;
 
+/** The old and the new words alone. The ballot has changed already, and must not do so unnoticed. */
+const BareCorrections = ({ of }: RemarksProps): ReactNode =>
+  of.corrections?.map((correction, at) => {
+    const { before, after } = excerptsOf(correction);
+    // biome-ignore lint/suspicious/noArrayIndexKey: two corrections may say the same.
+    return <Notice key={at} urgent>{`“${before}” → “${after}”`}</Notice>;
+  });
+
 /** Corrections, and word of an election that this one replaces or that has replaced it. They may come when no script can load. */
 export const Remarks = (props: RemarksProps): ReactNode =>
   (props.of.corrections || props.of.replaces || props.of.replaced_by) && (
-    <ErrorBoundary fallback={null}>
+    <ErrorBoundary fallback={<BareCorrections {...props} />}>
       <Extra part="remarks" {...props} />
     </ErrorBoundary>
   );

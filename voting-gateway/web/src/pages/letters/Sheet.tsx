@@ -8,7 +8,7 @@ import { useOrganisation } from '../../app/organisation';
 import { BASE } from '../../basePath';
 import { QrCode } from '../check/QrCode';
 import { inFull } from '../meeting/notice/parts';
-import { excerptsOf } from '../mistakes/words';
+import { excerptsOf } from '../mistakes/excerpts';
 import { codePageOf, urlOf } from './addresses';
 import type { Addressee } from './service';
 

@@ -23,3 +23,17 @@ it.each([
   await show(<Remarks of={{ corrections }} isPlain />, ['mistakes']);
   expect(await screen.findAllByText(/Chair/)).toHaveLength(1);
 });
+
+it.each([
+  ['en', 'boat.', /should read “Buy a boat\.”$/],
+  ['fr', 'boat.', /lire «\sBuy a boat\.\s»$/],
+  ['en', 'boat', /should read “Buy a boat”\.$/],
+] as const)('ends a correction with one full stop: %s, %s', async (locale, word, end) => {
+  const changes: Correction['changes'] = [
+    { change: 'kept', text: 'Buy a ' },
+    { change: 'removed', text: 'bot' },
+    { change: 'added', text: word },
+  ];
+  await show(<Remarks of={{ corrections: [{ ...made, changes }] }} isPlain />, ['mistakes'], locale);
+  expect((await screen.findByText(/Buy a/)).textContent).toMatch(end);
+});

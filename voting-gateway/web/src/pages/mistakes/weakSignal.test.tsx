@@ -14,9 +14,18 @@ vi.mock('../questions/Extra', () => {
 vi.mock('../elections/Secrecy', () => ({ Secrecy: () => null }));
 vi.spyOn(console, 'error').mockImplementation(() => undefined);
 
+const changed = (before: string, after: string) => ({
+  question: 0,
+  option: 0,
+  corrected: after,
+  changes: [
+    { change: 'removed', text: before },
+    { change: 'added', text: after },
+  ],
+});
 const corrections = [
-  { place: 'option', question: 0, option: 0, corrected: 'Rob' },
-  { place: 'option-description', question: 0, option: 0, corrected: 'Treasurer' },
+  { place: 'option', ...changed('Bob', 'Rob') },
+  { place: 'option-description', ...changed('Tresurer', 'Treasurer') },
 ] as never;
 const contest = contestOf('Bob');
 
@@ -28,6 +37,7 @@ it('keeps the ballot, and shows both names', async () => {
     </>,
   );
   await screen.findByText('Bob → Rob');
+  await screen.findByText('“Tresurer” → “Treasurer”');
   expect(screen.queryByRole('heading')).toBeNull();
 });
 
@@ -38,5 +48,6 @@ it('keeps the review', async () => {
     <Review election={election} asked={[0]} draftOf={() => ({ ...EMPTY, marks: [0] })} cast={{ at: 'idle' }} {...actions} />,
   );
   await screen.findByText('Bob');
+  await screen.findByText('“Bob” → “Rob”');
   screen.getByText('Cast my vote');
 });

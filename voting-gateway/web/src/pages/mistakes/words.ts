@@ -2,19 +2,9 @@
 import type { useTranslations } from 'use-intl';
 import type { Correction } from 'voting-sdk/api/elections';
 import { formatDateTime } from '../../ui/format';
+import { excerptsOf } from './excerpts';
 
 export type Translate = ReturnType<typeof useTranslations<'mistakes.correction'>>;
-
-/** Returns the words around the changes, before and after, each on one line. */
-export function excerptsOf({ changes }: Pick<Correction, 'changes'>): { before: string; after: string } {
-  const without = (left: string): string =>
-    changes
-      .map(({ change, text }) => (change === left ? '' : text))
-      .join('')
-      .replace(/\s+/g, ' ')
-      .trim();
-  return { before: without('added'), after: without('removed') };
-}
 
 /** Returns what an option's name should read, given that option's corrections. A translated name is not the one that was corrected. */
 export function correctedName(name: string, corrections: Correction[]): string | undefined {
@@ -24,7 +14,9 @@ export function correctedName(name: string, corrections: Correction[]): string |
 
 export function changeOf(t: Translate, correction: Correction): string {
   const { before, after } = excerptsOf(correction);
-  return before === '' ? t('adds', { new: after }) : t('replaces', { old: before, new: after });
+  const sentence = before === '' ? t('adds', { new: after }) : t('replaces', { old: before, new: after });
+  // A quotation that has ended the sentence needs no full stop after it.
+  return sentence.replace(/([.!?]\s?[”»])\.$/, '$1');
 }
 
 function placeOf(t: Translate, { vote, place, question }: Correction): string {

@@ -10,7 +10,7 @@ import { formatDateTime } from '../../ui/format';
 import { useRegion } from '../../ui/hooks';
 import { Ruled } from '../elections/Extras';
 import { RuleLines } from '../elections/RuleLines';
-import { excerptsOf } from '../mistakes/words';
+import { excerptsOf } from '../mistakes/excerpts';
 import { isLimited } from '../ruled/marking';
 import { useRule } from '../vote/words';
 import { type Choice, choicesOf } from './choices';
