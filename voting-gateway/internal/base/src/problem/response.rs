@@ -32,7 +32,7 @@ impl Problem {
 impl IntoResponse for Problem {
     fn into_response(self) -> Response {
         // The editor shows these beside its fields, where a text for a terminal would be out of place.
-        let is_for_editor = self.is(Code::InvalidDefinition) || self.is(Code::InvalidRules);
+        let is_for_editor = self.is(Code::InvalidDefinition) || self.is(Code::InvalidRules) || self.is(Code::LabelNotAgreed);
         let translations = if is_for_editor { self.sentences() } else { self.0.translations.clone() };
         let Details { mut body, field, lines, election, retry_after_seconds, .. } = *self.0;
         // A problem that arose on a blocking thread could not know its request.
@@ -128,6 +128,16 @@ mod tests {
         assert_eq!(body["election_id"], id.as_str());
         let detail = body["detail"].as_str().unwrap();
         assert!(detail.contains(&id) && detail.contains(cause.detail()), "{detail}");
+    }
+
+    #[tokio::test]
+    async fn the_editor_gets_a_missing_consent_as_a_sentence() {
+        let problem = Problem::worded(Code::LabelNotAgreed, "refusal-label-not-agreed", &[("candidates", "Ada (woman)")]);
+        let text = problem.into_response().into_body().into_string().await.unwrap();
+        let body: serde_json::Value = serde_json::from_str(&text).unwrap();
+        let english = body["translations"]["en"].as_str().unwrap();
+        assert!(english.starts_with("The meeting is announced") && english.ends_with("Ada (woman)."), "{english}");
+        assert!(body["translations"]["de"].is_string());
     }
 
     #[test]
