@@ -336,8 +336,11 @@ export async function mailTexts(url, fits, count = 1) {
 }
 
 /** Invites another administrator, and sets the password with the link from the outbox. Files that share a server need different addresses. */
-export async function addAdministrator(url, { email, password }) {
-  await call(url, 'POST', '/people', { email, name: 'Chair', roles: ['admin'] }, PEOPLE.admin);
+export const addAdministrator = (url, person) => addPerson(url, person, 'admin');
+
+/** Like `addAdministrator`, with any role. */
+export async function addPerson(url, { email, password }, role) {
+  await call(url, 'POST', '/people', { email, name: 'Chair', roles: [role] }, PEOPLE.admin);
   const [text] = await mailTexts(url, ({ to }) => to === email);
   await call(url, 'POST', '/auth/password', { token: text.match(/password#(\S+)/)[1], password });
 }
