@@ -5,11 +5,11 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::Arc;
 
-use voting_api::GuardAlarmKind;
+use voting_api::{GuardAlarmKind, GuardedElection};
 use voting_cluster::clock::SystemClock;
 use voting_cluster::store::RedbStore;
-use voting_core::Phase;
 use voting_core::codec::Canonical as _;
+use voting_core::{Phase, Timestamp};
 use voting_gateway::backup::copy::Download;
 use voting_gateway::backup::{Options, Rebuild, restore, socket};
 
@@ -186,6 +186,31 @@ async fn the_loss_of_a_whole_election_can_be_accepted_and_stays_public() {
     let standing = pair.partner.client().guarded(id).show().await.unwrap().standing;
     assert_eq!(Vec::from_iter(standing.alarms.iter().map(|shown| (&shown.id, shown.accepted_at.is_some()))), [(&alarm.id, true)]);
     assert_eq!(standing.key_destroyed_at, None, "a newer backup can still be counted");
+    pair.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_backup_that_brings_a_lost_election_back_is_news_although_nobody_votes() {
+    let mut pair = Pair::start().await;
+    let older = pair.home.path("older");
+    fs::rename(back_up(&pair.home).await, &older).unwrap();
+    let id = pair.open(board(), members(3)).await;
+    pair.vote(id, 1..=3, "Ada").await;
+    pair.page(id, |page| page.counts[0].voted == 3).await;
+    let newer = back_up(&pair.home).await;
+
+    rebuild(&mut pair.home, &older).await;
+    let alarm = pair.page(id, |page| page.standing.is_stopped).await.standing.alarms.remove(0);
+    let accepted = pair.partner.partners().accept_alarm(id, &alarm.id).await.unwrap().alarms.remove(0);
+    let accepted_at: Timestamp = accepted.accepted_at.unwrap().parse().unwrap();
+    // The partner's page calls an election lost while this is false.
+    let has_news = |page: &GuardedElection| page.followed_until.parse::<Timestamp>().unwrap() > accepted_at;
+    assert!(!has_news(&pair.page(id, |_| true).await));
+
+    fs::remove_dir_all(pair.home.path("lost")).unwrap();
+    rebuild(&mut pair.home, &newer).await;
+    assert!(!pair.page(id, has_news).await.standing.is_stopped);
+    assert_eq!(pair.finish(id).await, votes(3, 0));
     pair.stop().await;
 }
 
