@@ -1044,6 +1044,49 @@ async fn a_roll_that_is_short_of_the_ledgers_total_is_copied_nowhere_until_it_is
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_lost_roll_of_a_cancelled_round_holds_up_no_later_one() {
+    // A gateway that has seen none of it has only the ledger's total to go by.
+    for (is_by_election, has_seen_it) in [(true, true), (true, false), (false, false)] {
+        let club = Club::start().await;
+        let new = open_ballots(&json!([needing_majority("Chair")]));
+        let (_, created) = club.gateway.post("/elections", Some(&club.admin), new).await;
+        let id = created["id"].as_str().unwrap();
+        let first = club.administrator.election(id.parse().unwrap()).with_patience(PATIENCE);
+        first.enrol_from_file_full(list(&[1, 2, 3])).await.unwrap();
+        first.open().await.unwrap();
+        for (number, name) in [(1, "Ada"), (2, "Bob"), (3, "Cid")] {
+            let voter = club.gateway.client().with_link(club.link(&first, number).await).await.unwrap();
+            voter.cast([Choice::one(name)]).await.unwrap();
+        }
+        first.close().await.unwrap();
+        first.publish_result().await.ok();
+        let run_off = serde_json::from_value(json!({"contest": 0, "keep": "all"})).unwrap();
+        let cancelled = club.administrator.election(first.run_off(&run_off).await.unwrap().election.id);
+        cancelled.open().await.unwrap();
+        cancelled.cancel("Postponed").await.unwrap();
+        club.lose_roll(&cancelled).await;
+
+        let unaware = club.gateway.another(|_| {}).await;
+        let office = if has_seen_it { &club.administrator } else { &club.administrator_at(&unaware) };
+        let first = office.election(first.id());
+        let (next, differences) = if is_by_election {
+            let (_, vacancies) = club.gateway.get(&format!("/elections/{id}/vacancies"), Some(&club.admin)).await;
+            let vacancy = serde_json::from_value(json!({"post": vacancies["posts"][0]["key"], "resigned": []})).unwrap();
+            let draft = first.fill_vacancy(&vacancy).await.unwrap();
+            (office.election(draft.id.parse().unwrap()), draft.differences)
+        } else {
+            let draft = office.election(first.run_off(&run_off).await.unwrap().election.id);
+            let differences = draft.show().await.unwrap().election.full.differences;
+            (draft, differences)
+        };
+        assert_eq!(next.voters(None).await.unwrap().len(), 3);
+        assert!(differences.iter().any(|one| one.message.contains("is no longer available")), "{differences:?}");
+        unaware.stop().await;
+        club.gateway.stop().await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_erased_roll_is_not_taken_for_a_short_one() {
     let club = Club::start().await;
     let election = club.draft(&[1, 2]).await;

@@ -33,12 +33,16 @@ pub struct Post {
     next_id: Option<ElectionId>,
     /// Whether some post of its election or meeting allows only one office.
     has_one_office: bool,
+    /// Its cancelled rounds whose rolls are outdated.
+    lost_rolls: Vec<ElectionId>,
 }
 
 /// The elections or the meeting from which a post's next election takes its voters.
 pub struct VoterSources {
     pub roll: Arc<ElectionState>,
     pub groups: Arc<ElectionState>,
+    /// Whether a later round than that of `roll` was passed over, because its roll is outdated.
+    skips_lost_roll: bool,
 }
 
 /// What one election and its run-offs have done for a post.
@@ -208,9 +212,21 @@ impl Elections {
                 by_elections.push((one, filling));
             }
             let key = Post::key_of(vote.id(), number);
-            posts.push(Post { vote: Arc::clone(vote), number, key, first, by_elections, next_id, has_one_office });
+            let lost_rolls = self.lost_rolls(vote, number).await?;
+            posts.push(Post { vote: Arc::clone(vote), number, key, first, by_elections, next_id, has_one_office, lost_rolls });
         }
         Ok(posts)
+    }
+
+    async fn lost_rolls(&self, first: &ElectionState, post: u16) -> Result<Vec<ElectionId>, Problem> {
+        let rounds = self.run_offs().announced_rounds(first, post);
+        let mut lost = Vec::new();
+        for round in rounds {
+            if self.has_lost_roll(&round).await? {
+                lost.push(round.id());
+            }
+        }
+        Ok(lost)
     }
 
     /// Returns a post's later rounds whose winners it names, although their results may be for members only.
@@ -280,9 +296,13 @@ impl Elections {
     fn voter_sources(&self, post: &Post, charter: &Charter) -> VoterSources {
         let run_offs = self.run_offs();
         let first = self.ledgers.meeting_of(&post.vote);
-        let mut sources = VoterSources { roll: Arc::clone(&first), groups: first };
+        let mut sources = VoterSources { roll: Arc::clone(&first), groups: first, skips_lost_roll: false };
         let needed = charter.terms.audiences();
         for round in run_offs.announced_rounds(&post.vote, post.number) {
+            sources.skips_lost_roll = post.lost_rolls.contains(&round.id());
+            if sources.skips_lost_roll {
+                continue;
+            }
             let has_groups = !needed.is_empty() && needed.iter().all(|name| round.terms().audiences().contains(name));
             // A run-off's groups are fixed to the voters of the round before, and would not follow the member list.
             if has_groups && run_offs.earlier_round(&round).is_none() && self.ledgers.erased_at(round.id()).is_none() {
@@ -319,6 +339,9 @@ impl Elections {
         }
         self.copy_roll_once(sources.roll.id(), id).await?;
         derived.differences.setting.push(difference("result-change-same-voters", &[]));
+        if sources.skips_lost_roll {
+            derived.differences.setting.push(difference("result-change-cancelled-roll-lost", &[]));
+        }
         if !derived.charter.terms.audiences().is_empty() {
             derived.differences.setting.push(difference("result-change-groups-follow-list", &[]));
         }

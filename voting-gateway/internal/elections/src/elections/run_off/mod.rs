@@ -130,10 +130,18 @@ impl Elections {
     /// Returns the cancelled run-off whose roll a contest's next one takes, unless that roll was erased or is outdated.
     pub async fn cancelled_with_roll(&self, earlier: ElectionId, contest: u16) -> Result<Option<Arc<ElectionState>>, Problem> {
         let Some(cancelled) = self.run_offs().last_cancelled(earlier, contest) else { return Ok(None) };
-        if self.ledgers.erased_at(cancelled.id()).is_some() || self.rolls.is_outdated(cancelled.id()).await? {
+        if self.ledgers.erased_at(cancelled.id()).is_some() || self.has_lost_roll(&cancelled).await? {
             return Ok(None);
         }
         Ok(Some(cancelled))
+    }
+
+    /// Whether a round was cancelled, and the store has lost changes to its roll. Nobody would repair that, so later rounds do without it.
+    pub(super) async fn has_lost_roll(&self, round: &ElectionState) -> Result<bool, Problem> {
+        if round.phase() != Phase::Cancelled {
+            return Ok(false);
+        }
+        Ok(self.rolls.is_outdated(round.id()).await? || self.rolls.is_miscounted(round.id()).await?)
     }
 
     /// Returns the id for asking all of a vote's questions again. It is that of a run-off for a contest that cannot exist.
