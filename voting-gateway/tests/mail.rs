@@ -15,6 +15,7 @@ use voting_core::seams::{Condition, KeyClass, Op, StoreKey};
 use voting_gateway::backup::{self, Metadata};
 use voting_gateway::mail::{Letter, PostError, Postman as _, Security, SmtpPostman, SmtpSettings};
 use voting_gateway::testing::smtp::{MailServer, ReceivedMail, Step, Treatment};
+use voting_gateway_base::store::RecordKind;
 
 use crate::support::mailing::{members, posting, prompt_post, received, until};
 use crate::support::{Gateway, asking, expect_status, key_of, marks, roomy};
@@ -280,19 +281,20 @@ async fn a_further_ballot_is_confirmed_without_reading_the_other_voters() {
     gateway.stop().await;
 }
 
+async fn confirm_ballots(gateway: &Gateway, admin: &str, id: &str, recorded: bool) {
+    let settings = Some(json!({"recorded": recorded, "language": "en"}));
+    expect_status(200, gateway.ask(reqwest::Method::PUT, &format!("/elections/{id}/mailings"), Some(admin), settings).await);
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn no_ballot_is_confirmed_once_that_is_switched_off() {
     let server = MailServer::start();
     let (gateway, admin) = posting(&server).await;
     let id = gateway.open(&admin, |new| new["revote"] = json!("last-counts")).await;
-    let confirm = async |recorded: bool| {
-        let settings = Some(json!({"recorded": recorded, "language": "en"}));
-        expect_status(200, gateway.ask(reqwest::Method::PUT, &format!("/elections/{id}/mailings"), Some(&admin), settings).await);
-    };
-    confirm(true).await;
+    confirm_ballots(&gateway, &admin, &id, true).await;
     gateway.vote_as(&id, "alice", &key_of(1), marks(&[0])).await;
     received(&server, 1).await;
-    confirm(false).await;
+    confirm_ballots(&gateway, &admin, &id, false).await;
     expect_status(201, gateway.vote(&id, &key_of(1), 2, marks(&[1])).await);
 
     // Between two mailings, the sender also looks for ballots to confirm.
@@ -300,6 +302,36 @@ async fn no_ballot_is_confirmed_once_that_is_switched_off() {
     send(&gateway, &admin, &id, "invitation").await;
     let confirmations = server.taken().into_iter().filter(|mail| mail.data.contains("your vote is recorded"));
     assert_eq!(confirmations.count(), 1);
+    gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_waiting_confirmation_is_dropped_once_that_is_switched_off() {
+    let (arrive, mut arrivals) = tokio::sync::mpsc::unbounded_channel();
+    let (release, released) = std::sync::mpsc::channel::<()>();
+    let released = std::sync::Mutex::new(released);
+    // The first attempt lasts until the setting has changed, and then sends the mail back to the queue.
+    let server = MailServer::with(Security::None, move |_, attempts| {
+        if attempts > 0 {
+            return Treatment::Take;
+        }
+        arrive.send(()).unwrap();
+        released.lock().unwrap().recv().ok();
+        Treatment::Defer
+    });
+    let (gateway, admin) = posting(&server).await;
+    let id = gateway.open(&admin, |_| {}).await;
+    confirm_ballots(&gateway, &admin, &id, true).await;
+    gateway.vote_as(&id, "alice", &key_of(1), marks(&[0])).await;
+    arrivals.recv().await.unwrap();
+    confirm_ballots(&gateway, &admin, &id, false).await;
+    drop(release);
+
+    let store = gateway.network.store();
+    let waiting =
+        async || store.list(&format!("mail:{id}"), KeyClass::Account, RecordKind::Notice.prefix(), None, 1).await.unwrap();
+    until("the queue is empty", async || waiting().await.is_empty().then_some(())).await;
+    assert_eq!(server.taken().len(), 0);
     gateway.stop().await;
 }
 

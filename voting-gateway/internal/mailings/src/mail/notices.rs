@@ -460,7 +460,7 @@ impl Sender {
         Ok(has_sent)
     }
 
-    /// Composes a notice. Returns `None` if the election or the recipient is gone, or the address is undeliverable.
+    /// Composes a notice. Returns `None` if the election or the recipient is gone, the address is undeliverable, or the mail is no longer wanted.
     async fn compose(&self, notice: &Notice) -> Result<Option<Letter>, StoreError> {
         match notice {
             Notice::Person { email, mail } => person::compose(&self.mail, email, *mail).await,
@@ -473,6 +473,10 @@ impl Sender {
             Notice::Guest(guest) => guest.open(&self.mail),
             Notice::Strike(strike) => strike.compose(&self.mail).await,
             Notice::Recorded { election, label, language } => {
+                // Confirmations may have been switched off while this one was waiting.
+                if !self.mail.mail_settings(*election).await?.recorded {
+                    return Ok(None);
+                }
                 let Some(voter) = self.mail.rolls.voter(*election, label).await? else { return Ok(None) };
                 if voter.working_address().is_none() {
                     return Ok(None);
