@@ -22,8 +22,8 @@ use crate::{mistakes, restores, units};
 pub(crate) async fn fetch(client: &Client, election: &ParsedElection) -> Result<(ElectionResult, String)> {
     let result = client.accounted_result(election).await?;
     let reasons = revealed(election);
-    let contests = if result.accounts.iter().any(ResultAccount::has_rules_to_state) { election.rules()? } else { Vec::new() };
-    let shown = with_corrections(result.clone(), &contests, &election.full.corrections);
+    let mut contests = if result.accounts.iter().any(ResultAccount::has_rules_to_state) { election.rules()? } else { Vec::new() };
+    let shown = with_corrections(result.clone(), &mut contests, &election.full.corrections);
     let outlook = Outlook::of(client, election).await;
     let strikes = election.full.struck.iter().flat_map(|struck| describe_strikes(struck, str::to_owned));
     let text = result_text(&shown, &shown.accounts, &contests, &reasons, &outlook)
@@ -39,35 +39,13 @@ pub(crate) fn describe_replaced_elsewhere(voters: u64) -> String {
     Language::ENGLISH.say("result-replaced-elsewhere", &[("voters", &Language::ENGLISH.number(voters))])
 }
 
-/// Marks the corrected names wherever a result has names. `contests` are needed if any has rules of its own.
-fn with_corrections(mut result: ElectionResult, contests: &[Contest], corrections: &[CorrectionModel]) -> ElectionResult {
+/// Marks the corrected names wherever a result has names. `contests` are needed if any has rules of its own, and are marked too.
+fn with_corrections(mut result: ElectionResult, contests: &mut [Contest], corrections: &[CorrectionModel]) -> ElectionResult {
     let mark =
         |name: &mut String, question: u16, option: u16| mistakes::mark_name(name, corrections, question.into(), option.into());
-    let decimals = result.units.scale().decimals();
+    let scale = result.units.scale();
     for (contest, account) in result.contests.iter_mut().zip(&mut result.accounts) {
-        let mut rules = contests.get(usize::from(account.contest)).cloned();
-        let original = findings_in_words(account, rules.as_ref(), decimals);
-        // The working of a count comes only as sentences, so its names cannot be marked.
-        for person in &account.corrected_people {
-            if account.explanations.iter().any(|sentence| sentence.contains(&person.original) && !original.contains(sentence)) {
-                account.explanations.push(format!("{} was corrected to {}.", person.original, person.corrected));
-            }
-        }
-        account.mark_corrected_people(|person| mistakes::with_original(&person.corrected, &person.original));
-        for (index, option) in (0..=u16::MAX).zip(rules.iter_mut().flat_map(|rules| &mut rules.options)) {
-            mark(&mut option.name, account.contest, index);
-        }
-        let corrected = findings_in_words(account, rules.as_ref(), decimals);
-        if corrected.len() == original.len() {
-            for sentence in &mut account.explanations {
-                if let Some((_, new)) = original.iter().zip(&corrected).find(|(old, _)| **old == *sentence) {
-                    sentence.clone_from(new);
-                }
-            }
-        }
-        for option in &mut account.options {
-            mark(&mut option.name, account.contest, option.option);
-        }
+        mark_corrections(account, contests, corrections, scale);
         for option in &mut contest.options {
             if let Some(index) = option.index() {
                 mark(&mut option.name, account.contest, index);
@@ -78,6 +56,49 @@ fn with_corrections(mut result: ElectionResult, contests: &[Contest], correction
         mark(&mut withdrawal.name, withdrawal.contest, withdrawal.option);
     }
     result
+}
+
+/// Marks the corrected names in an account, and in its own one of the `contests`. Both are then only fit to be shown.
+pub(crate) fn mark_corrections(
+    account: &mut ResultAccount,
+    contests: &mut [Contest],
+    corrections: &[CorrectionModel],
+    scale: Scale,
+) {
+    let at = usize::from(account.contest);
+    let original = findings_in_words(account, contests.get(at), scale.decimals());
+    // The working of a count comes only as sentences, so its names cannot be marked.
+    for person in &account.corrected_people {
+        if account.explanations.iter().any(|sentence| sentence.contains(&person.original) && !original.contains(sentence)) {
+            account.explanations.push(format!("{} was corrected to {}.", person.original, person.corrected));
+        }
+    }
+    account.mark_corrected_people(|person| mistakes::with_original(&person.corrected, &person.original));
+    let mut bylaws = account.bylaws();
+    if let Some(contest) = contests.get_mut(at) {
+        for (index, option) in contest.options.iter_mut().enumerate() {
+            let announced = option.name.clone();
+            mistakes::mark_name(&mut option.name, corrections, at, index);
+            if let Some(bylaws) = &mut bylaws {
+                bylaws.rename_option(&announced, &option.name);
+            }
+        }
+    }
+    let corrected = findings_in_words(account, contests.get(at), scale.decimals());
+    if corrected.len() == original.len() {
+        for sentence in &mut account.explanations {
+            if let Some((_, new)) = original.iter().zip(&corrected).find(|(old, _)| **old == *sentence) {
+                sentence.clone_from(new);
+            }
+        }
+    }
+    // Only now, because the findings refer to lists by their original names.
+    if let Some(bylaws) = &bylaws {
+        account.rules = Some(bylaws.into());
+    }
+    for option in &mut account.options {
+        mistakes::mark_name(&mut option.name, corrections, at, option.option.into());
+    }
 }
 
 /// Words an account's findings as a gateway does, with the names that the account and the contest have now.
@@ -421,7 +442,7 @@ mod tests {
         let mut accounted = result.clone();
         accounted.accounts =
             ResultAccount::of_reported(&definition(1, &["Ada", "Bob"]).contests, &Election::default(), &result, &[]);
-        let corrected = with_corrections(accounted, &[], &[typo]);
+        let corrected = with_corrections(accounted, &mut [], &[typo]);
         assert_eq!(names(&corrected.contests[0], &[0, 1]), ["Ada", "Rob (corrected from Bob)"], "as the rounds name them");
         result.is_final = true;
         result.contests[0].options[1].votes = 2;

@@ -226,7 +226,11 @@ fn a_list_gives_way_to_somebody_whose_name_was_corrected() {
     let result = admin.run(&["elections", "results", &id]).exits(0).says("Red won 1 seat with 1 vote: Ann (corrected from Anne).");
     assert!(!result.stdout.contains("was corrected to"), "{result:?}");
     let bundle = admin.export(&id);
-    admin.run(&["verify", &bundle]).exits(0).says(&format!("who picked {giving_way}: coin"));
+    admin
+        .run(&["verify", &bundle])
+        .exits(0)
+        .says(&format!("who picked {giving_way}: coin"))
+        .says("1 vote: Ann (corrected from Anne).");
     admin
         .run(&["export", &id, "--format", "csv", "-o", &admin.path("council.csv").display().to_string()])
         .exits(0)
@@ -248,6 +252,28 @@ fn a_tie_on_an_open_list_is_decided_by_the_original_name_too() {
         .line(&format!("elections decide-tie {id} --decide Bob --decided-by coin"))
         .exits(0)
         .says("You pick Rob (corrected from Bob)");
+}
+
+#[test]
+fn the_rules_and_the_recount_have_a_corrected_name() {
+    let (_network, admin) = club();
+    let labels = admin.write("people.csv", "name,employer\nAda,Acme\nBbo,Acme\nCyd,Bolt\n");
+    let id = draft(&admin, &format!("--title Board --by-head --open --seats 2 --max 2 --labels {labels} --at-most employer=1"));
+    admin.open(&id);
+    let vote = booth(&admin, &id);
+    vote(1, "--choice Ada --choice Bbo").exits(0);
+    vote(2, "--choice Ada --choice Bbo").exits(0);
+    vote(3, "--choice Ada --choice Cyd").exits(0);
+    admin.line(&format!("elections correct {id} --from Bbo --to Bob")).exits(0);
+    admin.close(&id);
+
+    let bundle = admin.export(&id);
+    for command in [&["elections", "results", id.as_str()][..], &["verify", bundle.as_str()]] {
+        let shown = admin.run(command).exits(0);
+        shown.says("Acme (Ada and Bob (corrected from Bbo))").says("Bob (corrected from Bbo) was passed over");
+    }
+    let rules = admin.json(&["verify", &bundle])["own_rules"].to_string();
+    assert!(rules.contains("Bbo") && !rules.contains("Bob"), "programs get the names that were certified: {rules}");
 }
 
 #[test]

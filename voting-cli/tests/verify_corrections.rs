@@ -13,6 +13,7 @@ fn each_correction_stands_beside_its_original_words() {
         "option 2 of question 1\nOriginal:\n> Bbo\nCorrected:\n> Bob\nNote:\n> Two letters were swapped.\n",
         "the description\nOriginal:\n> The term of office ends in 2209.\nCorrected:\n> The term of office ends in 2029.\n\n",
         of_nominations.as_str(),
+        "Elected: Bob (corrected from Bbo)\n",
         "Every check holds.",
     ] {
         assert!(text.contains(said), "{said}: {text}");

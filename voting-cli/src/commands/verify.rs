@@ -36,7 +36,7 @@ use self::own_rules::RulesPart;
 use self::paper::PaperPart;
 use self::partner::PartnerPart;
 use self::proceedings::ProceedingsPart;
-use self::wording::WordingPart;
+use self::wording::{WordingPart, corrections};
 use crate::advice::{advice_on_fate, invalid_receipt};
 use crate::bundle::verify;
 use crate::context::Context;
@@ -45,7 +45,7 @@ use crate::election::describe_secrecy;
 use crate::exit::{CliError, Result};
 use crate::output::{fields, table};
 use crate::question::counted_by;
-use crate::result::{options_table, rules_of};
+use crate::result::{mark_corrections, options_table, rules_of};
 use crate::state;
 
 /// Verify an election from its bundle, without a server.
@@ -378,10 +378,13 @@ fn describe_units(election: &ElectionState, scale: Scale) -> Option<String> {
 /// Formats the recounted contests of an election or a vote, the fingerprint that its minutes have, and its paper ballots.
 fn describe_outcome(report: Option<&ElectionReport>, election: &ElectionState, scale: Scale, is_amendment: bool) -> String {
     let accounts = if report.is_some() { ResultAccount::of_election(election, scale) } else { Vec::new() };
-    let mut text: String = accounts
-        .iter()
-        .map(|account| describe_contest(account, &election.rules().contests, election.vote().is_some(), is_amendment))
-        .collect();
+    let corrections = corrections(election);
+    let mut contests = election.rules().contests.clone();
+    let mut text = String::new();
+    for mut account in accounts {
+        mark_corrections(&mut account, &mut contests, &corrections, scale);
+        text.push_str(&describe_contest(&account, &contests, election.vote().is_some(), is_amendment));
+    }
     text.extend(report.map(|report| format!("\nResult fingerprint: {}\n", report.digest())));
     text.extend(PaperPart::of(election).map(|paper| format!("\n{}", paper.describe())));
     text

@@ -1,6 +1,7 @@
 //! What a bundle says about the words on the ballot: their corrections, and the hash of the nominations behind them.
 
 use serde::Serialize;
+use voting_client::api::CorrectionModel;
 use voting_core::entry::Wording;
 use voting_core::state::ElectionState;
 use voting_core::{Digest, Timestamp};
@@ -62,6 +63,17 @@ impl CorrectionPart<'_> {
         text.extend(given.map(|(label, words)| format!("{label}:\n{}", quote(words))));
         text
     }
+}
+
+/// Returns the place and the new words of each correction, the oldest first.
+pub(super) fn corrections(election: &ElectionState) -> Vec<CorrectionModel> {
+    let mut all = Vec::new();
+    for recorded in election.corrections() {
+        let mut model = CorrectionModel::new(*recorded.correction.place());
+        recorded.correction.corrected().clone_into(&mut model.corrected);
+        all.push(model);
+    }
+    all
 }
 
 /// People count from 1.

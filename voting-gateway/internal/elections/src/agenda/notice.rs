@@ -7,7 +7,7 @@ use voting_api::{MeetingNotice, NoticeCandidate, NoticeItem, NoticeQuestion, Ser
 use voting_core::election::{Charter, Contest, ContestOption, Phase, Terms};
 use voting_core::state::{ElectionState, LedgerState};
 use voting_gateway_mail::template::own_rules::{Place, read_back};
-use voting_gateway_mail::template::{Language, as_shown};
+use voting_gateway_mail::template::{Language, as_shown, bylaws_as_shown};
 
 use super::item::{Item, Matter};
 use super::lots::exception_to_casting_vote;
@@ -127,7 +127,9 @@ fn own_rules(vote: &ElectionState, at: usize, rules: &Contest) -> BTreeMap<Strin
     let edition = crate::edition::expected_edition(vote);
     let worded = |language: Language| {
         let contest = as_shown(rules, at as u16, vote, language);
-        (language.tag().to_owned(), read_back(edition, vote.terms().rules_for(at, &contest), Place::of(true, at), *language))
+        let bylaws = bylaws_as_shown(at as u16, vote, language);
+        let question = vote.terms().question(at).rules_for(&contest, &bylaws);
+        (language.tag().to_owned(), read_back(edition, question, Place::of(true, at), *language))
     };
     Language::all().map(worded).collect()
 }

@@ -24,7 +24,8 @@ pub fn rules_of(election: &ElectionState, scale: Option<Scale>, language: Option
     let accounts = scale.map(|scale| as_read(election, scale, language)).unwrap_or_default();
     for (at, texts) in texts.contests.iter().enumerate() {
         let contest = template::as_shown(texts, at as u16, election, language.into());
-        let question = terms.rules_for(at, &contest);
+        let bylaws = template::bylaws_as_shown(at as u16, election, language.into());
+        let question = terms.question(at).rules_for(&contest, &bylaws);
         let stated = read_back(edition, question, Place::of(election.vote().is_some(), at), language);
         let mut rules = Fields::<ContestRules> { contest: at as u16, rules: stated, explanations: Vec::new() }.build();
         if let Some(((account, working), scale)) = accounts.iter().find(|(account, _)| account.contest == rules.contest).zip(scale)

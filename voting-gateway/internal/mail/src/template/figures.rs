@@ -49,6 +49,7 @@ pub(super) struct Question<'a> {
     pub(super) account: &'a ResultAccount,
     /// The contest in the reader's language.
     pub(super) texts: &'a Contest,
+    pub(super) marked_options: &'a [(String, String)],
     pub(super) working: &'a Working,
     pub(super) edition: Edition,
     /// Those of the last count.
@@ -115,8 +116,8 @@ impl Question<'_> {
     }
 
     fn own(&self) -> OwnRules<'_> {
-        let Self { account, texts: contest, working, edition, scale, is_in_meeting, language, .. } = *self;
-        OwnRules { account, contest, working, edition, scale, is_in_meeting, language: *language }
+        let Self { account, texts: contest, marked_options, working, edition, scale, is_in_meeting, language, .. } = *self;
+        OwnRules { account, contest, marked_options, working, edition, scale, is_in_meeting, language: *language }
     }
 
     fn counted(&self) -> Counted<'_> {
@@ -229,6 +230,7 @@ mod tests {
         Question {
             account,
             texts,
+            marked_options: &[],
             working: &NO_WORKING,
             edition: Edition::LATEST,
             rounds: &[],

@@ -33,7 +33,7 @@ pub(super) use html::{LOGO_PLACE, logo_row};
 pub use language::Language;
 pub use notice::{Extent, NoticeStyle, NoticeText};
 pub use period::{Period, Sitting};
-pub use results::{Caption, Results, as_shown, marked_name, with_corrected_titles};
+pub use results::{Caption, Results, as_shown, bylaws_as_shown, marked_name, marked_options, with_corrected_titles};
 pub use time::format_time;
 
 /// Longest subject in bytes.

@@ -23,6 +23,8 @@ pub struct OwnRules<'a> {
     pub account: &'a ResultAccount,
     /// The contest as it was counted, with the names that the reader sees.
     pub contest: &'a Contest,
+    /// The original and the marked name of each corrected option, because the rules refer to options by name.
+    pub marked_options: &'a [(String, String)],
     /// That of its count. See [`as_read`].
     pub working: &'a Working,
     /// The edition that counted it.
@@ -41,7 +43,10 @@ impl<'a> OwnRules<'a> {
 
     /// Reads the rules back. They are public even while the figures are not.
     pub fn rules(&self) -> Vec<String> {
-        let bylaws = self.account.bylaws().unwrap_or_default();
+        let mut bylaws = self.account.bylaws().unwrap_or_default();
+        for (original, marked) in self.marked_options {
+            bylaws.rename_option(original, marked);
+        }
         let place = Place::of(self.is_in_meeting, self.account.contest.into());
         read_back(self.edition, self.account.rules_for(self.contest, &bylaws), place, self.language)
     }

@@ -1,6 +1,7 @@
 //! Collects the results for one mail, and keeps them within its size.
 
 use voting_api::Scale;
+use voting_core::count::bylaws::Bylaws;
 use voting_core::election::{Contest, ElectionDefinition, Phase};
 use voting_core::entry::Wording;
 use voting_core::state::ElectionState;
@@ -78,9 +79,11 @@ impl Results {
         for ((account, working), texts) in own_rules::as_read(election, self.scale, *language).iter().zip(&definition.contests) {
             let statement = statements.iter().find(|statement| statement.contest == account.contest);
             let (texts, is_in_meeting) = (as_shown(texts, account.contest, election, language), election.vote().is_some());
+            let marked_options = marked_options(account.contest, election, language);
             let question = Question {
                 account,
                 texts: &texts,
+                marked_options: &marked_options,
                 working,
                 edition: election.edition(),
                 rounds: election.outcomes().get(usize::from(account.contest)).map_or(&[][..], |outcome| outcome.rounds.as_slice()),
@@ -175,6 +178,31 @@ pub fn as_shown(texts: &Contest, question: u16, election: &ElectionState, langua
         named.name = marked_name(&named.name, Wording::Option { question, option }, election, language);
     }
     shown
+}
+
+/// Returns the original name of each option that was corrected, and the name that [`as_shown`] gives it.
+pub fn marked_options(question: u16, election: &ElectionState, language: Language) -> Vec<(String, String)> {
+    let mut names = Vec::new();
+    let Some(contest) = election.rules().contests.get(usize::from(question)) else { return names };
+    for (option, named) in (0..=u16::MAX).zip(&contest.options) {
+        let marked = marked_name(&named.name, Wording::Option { question, option }, election, language);
+        if marked != named.name {
+            names.push((named.name.clone(), marked));
+        }
+    }
+    names
+}
+
+/// Returns a question's own rules with the corrected names marked. They are only fit to be read back.
+pub fn bylaws_as_shown(question: u16, election: &ElectionState, language: Language) -> Bylaws {
+    let mut bylaws = election.terms().bylaws(question.into()).clone();
+    for (original, marked) in marked_options(question, election, language) {
+        bylaws.rename_option(&original, &marked);
+    }
+    for (person, candidate) in (0..=u16::MAX).zip(&mut bylaws.candidates) {
+        candidate.name = marked_name(&candidate.name, Wording::Person { question, person }, election, language);
+    }
+    bylaws
 }
 
 /// Returns an election's texts in a language, with its title and its questions' titles as they were corrected. A translation stays

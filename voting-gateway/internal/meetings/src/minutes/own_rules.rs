@@ -19,6 +19,7 @@ pub(super) fn of(election: &ElectionState, scale: Scale, is_amendment: bool, lan
         let worded = own_rules::OwnRules {
             account,
             contest: &template::as_shown(texts, account.contest, election, language.into()),
+            marked_options: &template::marked_options(account.contest, election, language.into()),
             working,
             edition: election.edition(),
             scale,
