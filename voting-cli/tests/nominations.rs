@@ -2,6 +2,7 @@
 
 use crate::support::Person;
 use crate::support::server::Server;
+use crate::support::terminal::typed;
 
 #[test]
 fn a_member_stands_and_the_record_can_be_checked() {
@@ -39,27 +40,46 @@ fn a_member_stands_and_the_record_can_be_checked() {
     seats.says("waiting for nominations; 2 seats").says("--max 2").says("voting nominations call");
 }
 
-#[test]
-fn a_chair_is_warned_of_a_nominee_who_has_left_the_roll_since_the_close() {
-    const WARNING: &str = "Ann Lee was nominated, but is no longer on the roll";
-    let server = Server::start("");
-    let secretary = server.administrator("secretary@example.org");
+/// Sets up the meeting `Spring`, whose nominations for `Chair` have closed with these members.
+fn nominate_for_chair(secretary: &Person, members: &[u32]) {
     secretary.line("meetings create --title Spring").exits(0);
     secretary.with_stdin("Member no;Name\n17;Ann Lee\n18;Bo Lind\n19;Cy Lund\n", &["voters", "add", "Spring", "-"]).exits(0);
     secretary.line("meetings ask Spring --later --by-name --title Chair --nominated").exits(0);
     secretary.line("nominations call Spring --closes +14d").exits(0);
-    for (number, member) in [(1, 17), (2, 18)] {
+    for (number, member) in (1..).zip(members) {
         secretary.line(&format!("nominations propose Spring --voter {member}")).exits(0);
         secretary.line(&format!("nominations accept Spring {number} --on-paper")).exits(0);
         secretary.line(&format!("nominations admit Spring {number}")).exits(0);
     }
     secretary.line("nominations close Spring --early --yes").exits(0);
+}
+
+#[test]
+fn a_chair_is_warned_of_a_nominee_who_has_left_the_roll_since_the_close() {
+    const WARNING: &str = "Ann Lee was nominated, but is no longer on the roll";
+    let server = Server::start("");
+    let secretary = server.administrator("secretary@example.org");
+    nominate_for_chair(&secretary, &[17, 18]);
     secretary.line("voters remove Spring 17").exits(0);
 
     secretary.line("meetings announce Spring").exits(0).on_stderr(WARNING);
     secretary.line("meetings open Spring").exits(0);
     secretary.line("meetings check-in Spring 18 19").exits(0);
+    let decide = ["meetings", "decide", "Spring", "Chair", "--by", "hands", "--elected", "Ann Lee"];
+    typed(&secretary, &decide, &[("[y/N] ", "n\n")]).exits(2).says(WARNING).says("nothing was recorded");
     secretary.line("meetings open-vote Spring Chair").exits(0).on_stderr(WARNING);
+}
+
+#[test]
+fn a_sole_nominee_who_has_left_the_roll_is_not_declared_elected_without_a_warning() {
+    let server = Server::start("");
+    let secretary = server.administrator("secretary@example.org");
+    nominate_for_chair(&secretary, &[17]);
+    for step in ["voters remove Spring 17", "meetings announce Spring", "meetings open Spring", "meetings check-in Spring 18 19"] {
+        secretary.line(step).exits(0);
+    }
+    let decided = secretary.line("meetings decide Spring Chair --by unopposed").exits(0);
+    decided.on_stderr("Ann Lee was nominated, but is no longer on the roll");
 }
 
 #[test]

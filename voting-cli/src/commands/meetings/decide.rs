@@ -7,6 +7,7 @@ use voting_client::api::{
     RoundStatus,
 };
 use voting_client::naming::is_same_title;
+use voting_client::office::Election;
 use voting_core::election::Phase;
 
 use super::{FloorArg, MeetingArg};
@@ -126,6 +127,9 @@ pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
         if let Some(vote) = latest_vote(&shown, subject) {
             let election = meeting.vote(client.parse_id(vote)?).election();
             confirm_unanswered_withdrawal(&election, args.consent, &context.out, "nothing was recorded").await?;
+            if shown.votes.iter().any(|listed| listed.id == vote && listed.phase() == Ok(Phase::Draft)) {
+                args.confirm_nominees(&election, &context.out).await?;
+            }
         }
     }
     let decision = meeting.decide(&new).await?;
@@ -190,6 +194,19 @@ impl Args {
             outcome.title
         ));
         self.consent.confirm(out, "Record it as a separate matter?", "nothing was recorded")
+    }
+
+    /// Gives the warnings on nominees that calling the vote would have given, such as that one has left the roll.
+    async fn confirm_nominees(&self, draft: &Election, out: &Output) -> Result<()> {
+        let Some(shown) = out.checked("the nominees", draft.show().await) else { return Ok(()) };
+        let warnings = &shown.election.full.differences;
+        if warnings.is_empty() {
+            return Ok(());
+        }
+        for warning in warnings {
+            out.warn(&warning.message);
+        }
+        self.consent.confirm(out, "Record it anyway?", "nothing was recorded")
     }
 
     /// Asks before a casting vote gives away the figures that are held back to keep the votes secret.
