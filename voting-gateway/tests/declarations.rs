@@ -248,7 +248,8 @@ async fn the_order_on_the_ballot_gives_nobody_a_named_seat() {
     sitting.records(0, electing("hands", &["Bob", "Ada"])).await;
     let first = sitting.item(0).await["outcomes"][0]["winners"][0].take();
     assert_eq!((&first["name"], &first["seat"]), (&json!("Bob"), &json!("two years")));
-    sitting.close().await;
+    let minutes = sitting.close().await;
+    assert!(minutes.contains("Bob (two years) and Ada (one year)"), "{minutes}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

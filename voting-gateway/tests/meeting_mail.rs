@@ -7,6 +7,7 @@ use voting_client::api::{MailKind, MeetingNews};
 use crate::files::{pdf, store_file};
 use crate::meetings::hall::{Hall, id_of};
 use crate::minutes::{assert_in_order, pdf_text};
+use crate::own_rules::options;
 use crate::support::mailing::{PUBLIC_URL, until};
 use crate::support::site::text;
 use crate::support::{Gateway, assert_refused, key_of, marks};
@@ -137,6 +138,51 @@ async fn the_papers_of_a_members_only_meeting_are_behind_the_link() {
             assert_eq!(hall.gateway.send(Method::GET, &path, token, None).await.status(), status);
         }
     }
+    hall.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_result_mail_has_the_rule_and_the_seats_of_a_show_of_hands() {
+    let hall = in_session().await;
+    let conditions = json!([{"measure": "votes", "needs": "at least 2/3", "of": "cast"}]);
+    let statutes = json!({"title": "Statutes", "motion": true, "rules": {"conditions": conditions}});
+    let statutes = hall.ask(json!({"contests": [statutes], "when": "later"})).await;
+    let hands = json!({"in_favour": 2, "against": 0});
+    hall.post("decisions", json!({"subject": statutes, "by": "hands", "outcome": "carried", "hands": hands})).await;
+    let terms = json!({"named_seats": [{"name": "two years", "seats": 1}, {"name": "one year", "seats": 1}]});
+    let board = json!({"title": "Board", "method": "approval", "seats": 2, "options": options(&["Ada", "Bob"]), "rules": terms});
+    let board = hall.ask(json!({"contests": [board], "when": "later"})).await;
+    hall.post("decisions", json!({"subject": board, "by": "hands", "elected": ["Bob", "Ada"]})).await;
+    hall.step("close").await;
+
+    hall.meeting().mail_results().await.unwrap();
+    let mail = only_mail(&hall, "Annual meeting: the result", "").await;
+    let phrases = ["2 for, 0 against.\nRule: The motion needs at least two thirds", "Bob (two years) and Ada (one year)"];
+    assert_in_order(&text(&mail["text"]), &phrases);
+    hall.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_rules_have_a_corrected_name_on_the_page_in_the_mail_and_in_the_minutes() {
+    const MARKED: &str = "woman (Cyd (corrected from Cid))";
+    let hall = in_session().await;
+    let candidates = json!([{"name": "Ada", "gender": "man"}, {"name": "Cid", "gender": "woman"}]);
+    let rules = json!({"limits": [{"label": "gender", "at_most": 1}], "candidates": candidates});
+    let board = json!({"title": "Board", "method": "approval", "seats": 2, "options": options(&["Ada", "Cid"]), "rules": rules});
+    let board = hall.ask(json!({"contests": [board], "when": "ahead"})).await;
+    let correction = json!({"place": "option", "question": 0, "option": 1, "corrected": "Cyd"});
+    hall.request(Method::POST, &format!("/elections/{board}/corrections"), correction).await;
+    for path in [format!("/elections/{board}/rules"), format!("/meetings/{}/notice", hall.id)] {
+        let shown = hall.request(Method::GET, &path, Value::Null).await;
+        assert!(shown.to_string().contains(MARKED), "{shown}");
+    }
+    hall.hold(&board, &[0, 1]).await;
+    hall.step("close").await;
+
+    hall.meeting().mail_results().await.unwrap();
+    only_mail(&hall, "Annual meeting: the result", MARKED).await;
+    let minutes = hall.minutes(None).await;
+    assert!(minutes.contains(MARKED), "{minutes}");
     hall.gateway.stop().await;
 }
 

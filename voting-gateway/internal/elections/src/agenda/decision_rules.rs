@@ -1,4 +1,4 @@
-//! States the rules that a decision without ballots had to meet. A ballot states its own.
+//! States a decision without ballots, and the rules that it had to meet. A ballot states its own.
 
 use voting_api::motions::is_proposal;
 use voting_api::{DecisionModel, UncheckedBecause};
@@ -6,14 +6,29 @@ use voting_core::count::internal::QuestionRules;
 use voting_core::count::{Edition, RequiredMajority};
 use voting_core::state::ElectionState;
 use voting_gateway_mail::template::own_rules::{Place, read_back};
+use voting_gateway_statements::counted::with_detail;
+use voting_gateway_statements::declared::sentence;
 use voting_wording::Language;
 
 use crate::elections::derive::standing;
+use crate::elections::outcome::seat_names;
+
+/// States the outcome and how it was reached, with the seat of each winner if the seats have names. `vote` is as for [`decision_rules`].
+pub fn decision_sentence(decision: &DecisionModel, vote: Option<&ElectionState>, words: Language) -> String {
+    let mut decision = decision.clone();
+    if let Some(vote) = vote
+        && takes_place_of_ballot(&decision)
+    {
+        for (name, seat) in decision.elected.iter_mut().zip(seat_names(vote.terms().bylaws(0))) {
+            *name = with_detail(name, Some(&seat));
+        }
+    }
+    sentence(words, &decision)
+}
 
 /// `vote` is the decision's subject, if that was set up as a vote. A simple majority goes without saying, unless it is in doubt.
 pub fn decision_rules(decision: &DecisionModel, vote: Option<&ElectionState>, words: Language) -> Vec<String> {
-    // A vote can be changed once its decision is taken back.
-    if decision.contest.is_some() || decision.retracted_at.is_some() {
+    if !takes_place_of_ballot(decision) {
         return Vec::new();
     }
     let mut rules = vote.map(|vote| special_rules(vote, words)).unwrap_or_default();
@@ -26,6 +41,11 @@ pub fn decision_rules(decision: &DecisionModel, vote: Option<&ElectionState>, wo
         *first = words.labelled("result-rule-label", first);
     }
     rules
+}
+
+/// A casting vote only adds to a ballot, and a vote can be changed once its decision is taken back.
+const fn takes_place_of_ballot(decision: &DecisionModel) -> bool {
+    decision.contest.is_none() && decision.retracted_at.is_none()
 }
 
 fn special_rules(vote: &ElectionState, words: Language) -> Vec<String> {

@@ -31,7 +31,7 @@ mod venue;
 
 pub use business::Business;
 pub use counts::{as_corrected, spellings};
-pub use decision_rules::decision_rules;
+pub use decision_rules::{decision_rules, decision_sentence};
 pub use declared::{Declared, casting_votes};
 pub use early::Instructions;
 pub use fate::ballot_fate;

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use voting_api::{AgendaItem, AgendaKind, AmendmentModel, DecisionModel, QuestionOutcome, Scale};
 use voting_core::election::Phase;
-use voting_core::entry::Wording;
+use voting_core::entry::{Proceeding, Wording};
 use voting_core::ids::ElectionId;
 use voting_core::seams::StoreError;
 use voting_core::state::{ElectionState, LedgerState, Position};
@@ -246,9 +246,20 @@ impl Report<'_> {
     }
 
     fn declaration(&self, decision: &DecisionModel) -> String {
-        let mut lines = vec![declared::sentence(*self.language, decision)];
-        lines.extend(decision.unchecked_rules.get(self.language.as_str()).map(|rules| rules.join(" ")));
+        let vote = self.vote_decided_by(decision);
+        let mut lines = vec![agenda::decision_sentence(decision, vote, *self.language)];
+        let rules = agenda::decision_rules(decision, vote, *self.language);
+        if !rules.is_empty() {
+            lines.push(rules.join(" "));
+        }
         lines.push(declared::chairs_word(*self.language, decision));
         lines.join("\n")
+    }
+
+    /// Returns the round whose rules apply to a decision. Only the ledger says which that is.
+    fn vote_decided_by(&self, decision: &DecisionModel) -> Option<&ElectionState> {
+        let Proceeding::Decision(recorded) = &self.meeting.proceedings().get(decision.number)?.proceeding else { return None };
+        let vote: &ElectionState = self.state.election(recorded.subject.vote())?;
+        (vote.meeting_id() == Some(self.meeting.id())).then_some(vote)
     }
 }

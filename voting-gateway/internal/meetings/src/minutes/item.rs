@@ -5,8 +5,8 @@ use voting_core::election::{Attachment, Phase};
 use voting_core::entry::{Proceeding, Wording};
 use voting_core::ids::{ElectionId, ItemId};
 use voting_core::state::{ElectionState, Position};
-use voting_gateway_elections::agenda::{casting_votes, corrected_wording, decision_rules};
-use voting_gateway_statements::declared::{chairs_word, changes, sentence};
+use voting_gateway_elections::agenda::{casting_votes, corrected_wording, decision_rules, decision_sentence};
+use voting_gateway_statements::declared::{chairs_word, changes};
 use voting_minutes::proceedings::{Amendment, Ballot, Declaration, Entry, Item, Note};
 use voting_minutes::{End, Meeting};
 
@@ -178,10 +178,12 @@ impl Course<'_> {
     fn declaration(&self, decision: &DecisionModel) -> Option<(Position, Declaration)> {
         let (minuted, words) = (self.meeting.proceedings().get(decision.number)?, self.reader.words());
         let at = self.reader.time(minuted.timestamp);
-        let mut declaration = Declaration::new(sentence(words, decision), chairs_word(words, decision), at, self.presence(minuted));
         // Only the ledger says which round's rules apply.
         let Proceeding::Decision(recorded) = &minuted.proceeding else { return None };
-        declaration.rules = decision_rules(decision, self.vote(&recorded.subject.to_string()), words);
+        let vote = self.vote(&recorded.subject.to_string());
+        let sentence = decision_sentence(decision, vote, words);
+        let mut declaration = Declaration::new(sentence, chairs_word(words, decision), at, self.presence(minuted));
+        declaration.rules = decision_rules(decision, vote, words);
         let reason = || decision.retracted_because.clone().unwrap_or_default();
         declaration.retraction = decision.retracted_at.as_deref().map(|at| (self.time(at), reason()));
         Some((minuted.position, declaration))
