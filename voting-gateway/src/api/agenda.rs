@@ -65,11 +65,9 @@ impl AgendaApi {
             None => ElectionId::on_chain(chain, random_bytes().map_err(Problem::internal)?),
         };
         if self.0.ledgers.chains().election(id).is_none() {
-            let are_labels_agreed = new.labels_agreed == Some(true);
+            let are_labels_agreed = new.labels_agreed;
             let (charter, audiences) = self.charter(id, &meeting, new, &known)?;
-            if !are_labels_agreed {
-                self.0.nominations.check_agreed(&meeting, None, &charter).await?;
-            }
+            self.0.nominations.check_agreed(&meeting, None, &charter, are_labels_agreed).await?;
             self.0.meetings.create_vote(&*self.sharing(meeting, &audiences).await?, charter, when).await?;
         }
         note_about(&format!("vote {id}"));
@@ -95,11 +93,9 @@ impl AgendaApi {
             return Err(Problem::invalid_field("when", "a vote that is replaced stays on the agenda: open it afterwards"));
         }
         let id = before.id();
-        let are_labels_agreed = new.labels_agreed == Some(true);
+        let are_labels_agreed = new.labels_agreed;
         let (meeting, charter) = self.replacement(meeting, id, new).await?;
-        if !are_labels_agreed {
-            self.0.nominations.check_agreed(&meeting, Some(&before.charter()), &charter).await?;
-        }
+        self.0.nominations.check_agreed(&meeting, Some(&before.charter()), &charter, are_labels_agreed).await?;
         self.0.meetings.replace_vote(&meeting, &before, charter).await?;
         note_about(&format!("vote {id}"));
         self.show(id)

@@ -12,6 +12,7 @@ mod door;
 mod early;
 mod groups;
 mod holders;
+mod labels;
 mod mail;
 mod minutes;
 mod notice;

@@ -14,6 +14,7 @@ use voting_core::election::{Contest, CountMethodId, Phase, RevoteRule};
 
 use super::early::{EarlyBallots, note_set_aside};
 use super::groups::warn_of_proxy_risks;
+use super::labels::save_with_consent;
 use super::shown_vote::{print, print_verdict};
 use super::{MeetingArg, differences};
 use crate::agenda::item_of;
@@ -74,7 +75,7 @@ pub(super) struct AskArgs {
     /// Put the question in the place of this vote on the agenda: its number, its title, its id, or a prefix of either
     #[arg(long, value_name = "VOTE", conflicts_with = "early")]
     replace: Option<String>,
-    /// Confirm that the candidates agree to the labels of reserved seats that their nominations lack. An announced agenda publishes them at once
+    /// Confirm that the candidates agree to the labels that their nominations lack. An announced agenda publishes them at once
     #[arg(long, help_heading = HEADING)]
     labels_agreed: bool,
     /// The share of the valid votes that a list or candidate needs to stay in the count, such as 4/100 or 5%
@@ -257,9 +258,9 @@ pub(super) async fn ask(args: AskArgs, context: &Context) -> Result<()> {
                     contest.rules.get_or_insert_default();
                 }
             }
-            replaced.replace_full(new).await.map_err(explain)?
+            save_with_consent(new, &context.out, async |new| replaced.replace_full(new).await).await?.map_err(explain)?
         }
-        None => match watched.ask(new).await {
+        None => match save_with_consent(new, &context.out, async |new| watched.ask(new).await).await? {
             Ok(asked) => asked.show_full().await?,
             Err(error) if is_early => return Err(explain_draft(explain(error), &meeting).await),
             Err(error) => return Err(explain(error)),

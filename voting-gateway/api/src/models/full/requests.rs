@@ -146,8 +146,8 @@ with_views! {
         /// When it opens. Default: `now`.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub when: Option<VoteTime>,
-        /// Confirms that the candidates agree to the labels of reserved seats that their nominations lack. Without it, an announced
-        /// meeting refuses such a label with `label_not_agreed`, because its agenda is public.
+        /// Whether the candidates agree to the labels that their nominations lack. An announced meeting's agenda is public, so with
+        /// `false` it refuses any such label with `label_not_agreed`. By default, it refuses only those of reserved seats.
         #[serde(skip_serializing_if = "Option::is_none")]
         added pub labels_agreed: Option<bool>,
     }

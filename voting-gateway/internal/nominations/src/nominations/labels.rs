@@ -39,8 +39,17 @@ impl Mismatch {
 impl Nominations {
     /// Refuses to give somebody the label of a reserved seat that they do not stand for, if saving the vote would publish it at once.
     /// A label that the vote had `before` is public already.
-    pub async fn check_agreed(&self, meeting: &ElectionState, before: Option<&Charter>, new: &Charter) -> Result<(), Problem> {
-        if !meeting.was_announced() || bylaws_of(new).all(|bylaws| bylaws.candidates.is_empty()) {
+    ///
+    /// `are_agreed` is the caller's word. With `false`, any label that a nominee has not agreed to is refused. Without it, labels
+    /// for other rules pass, because released programs have to add those after the close.
+    pub async fn check_agreed(
+        &self,
+        meeting: &ElectionState,
+        before: Option<&Charter>,
+        new: &Charter,
+        are_agreed: Option<bool>,
+    ) -> Result<(), Problem> {
+        if are_agreed == Some(true) || !meeting.was_announced() || bylaws_of(new).all(|bylaws| bylaws.candidates.is_empty()) {
             return Ok(());
         }
         let Some((book, _)) = self.find(meeting.id()).await? else { return Ok(()) };
@@ -52,7 +61,8 @@ impl Nominations {
         let mut unwanted = Vec::new();
         for Mismatch { kind, name, tag, .. } in book.compare_labels(new) {
             let is_public = before.into_iter().flat_map(bylaws_of).any(|bylaws| has(&tags_of(bylaws, &name), &tag));
-            if kind == Kind::Unseen && has(&seats, &tag) && !is_public {
+            let needs_consent = are_agreed == Some(false) || has(&seats, &tag);
+            if kind == Kind::Unseen && needs_consent && !is_public {
                 unwanted.push(format!("{name} ({tag})"));
             }
         }
