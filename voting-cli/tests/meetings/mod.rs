@@ -3,6 +3,7 @@
 mod attendance_list;
 mod commands;
 mod holders;
+mod own_rules;
 mod proceedings;
 mod recount;
 mod shared_verbs;

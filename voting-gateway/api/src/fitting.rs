@@ -1,6 +1,6 @@
 //! Makes a new question and its own rules fit each other, as a gateway does. It needs the feature `rules-files`.
 
-use voting_core::count::bylaws::{Bylaws, Flaw};
+use voting_core::count::bylaws::{Bylaws, Flaw, Unit};
 use voting_core::count::{BallotForm, CountMethodId, Thresholds};
 use voting_core::declared::is_beyond_casting_vote;
 use voting_core::election::MAX_SCORE;
@@ -95,7 +95,12 @@ fn move_quorum(contest: &mut NewContest, bylaws: &mut Bylaws) {
     let Some(quorum_percent) = contest.quorum_percent.take_if(|percent| matches!(*percent, 1..=100)) else { return };
     let of = contest.quorum_of.take().unwrap_or(QuorumBase::Voters);
     let thresholds = Thresholds { quorum_percent, ..Thresholds::default() }.with_quorum_of(of.into());
-    for condition in thresholds.conditions(false) {
+    for mut condition in thresholds.conditions(false) {
+        // Without a unit, it would look like a quorum of weight that an older program has saved.
+        if contest.by_head == Some(true) {
+            bylaws.conditions.retain(|own| own.by.is_some() || *own != condition);
+            condition.by.get_or_insert(Unit::Heads);
+        }
         if !bylaws.conditions.contains(&condition) {
             bylaws.conditions.push(condition);
         }
@@ -155,6 +160,18 @@ mod tests {
             assert_eq!(contest.quorum_percent, None);
             assert_eq!(bylaws.conditions.iter().map(|quorum| quorum.counts_heads(true)).collect::<Vec<_>>(), [false]);
         }
+    }
+
+    #[test]
+    fn a_quorum_of_voters_is_stated_once_and_with_its_unit_in_a_vote_by_head() {
+        let usual = voting_core::election::Contest::new("Chair", CountMethodId::Plurality, ["Ada", "Bob"]);
+        let mut contest = NewContest::new(String::new(), usual.method, &usual.options);
+        contest.by_head = Some(true);
+        contest.quorum_percent = Some(70);
+        let mut bylaws = Bylaws::default();
+        bylaws.conditions = Thresholds { quorum_percent: 70, ..Thresholds::default() }.conditions(false);
+        move_quorum(&mut contest, &mut bylaws);
+        assert_eq!(bylaws.conditions.iter().map(|quorum| quorum.by).collect::<Vec<_>>(), [Some(Unit::Heads)]);
     }
 
     #[test]

@@ -125,6 +125,7 @@ result-change-rule-new = Diese Regel ist neu: { $rule }
 result-change-own-rules = Eine Einzelheit ihrer Regeln ist anders.
 result-change-still-withdrawn = „{ $title }“: { $name } bleibt als zurückgezogen auf dem Stimmzettel, weil die Regeln sonst nicht aufgehen.
 result-change-quorum-of-heads = „{ $title }“: Das Quorum zählt nach Köpfen, obwohl es in einer früheren Version dieses Programms nach Gewicht festgelegt wurde. Soll es nach Gewicht zählen, legen Sie es vor der Ankündigung der Wahl neu fest.
+result-change-quorum-without-unit = „{ $title }“: Das Quorum zählt nach Köpfen, nicht nach Gewicht. Version 0.1.3 hat auch ein Quorum nach Gewicht so gespeichert. Soll es nach Gewicht zählen, legen Sie es vor Beginn der Abstimmung neu fest.
 result-change-unanswered-withdrawal = Ein Antrag, die Kandidatur von { $name } zurückzuziehen, ist unbeantwortet und wird nicht übernommen. Diese Person kann hier gewählt werden, wenn Sie die Kandidatur nicht auch hier zurückziehen.
 result-change-sitting = Weiter im Amt: { $names }. Wer im Amt ist, darf nicht kandidieren. Der Server prüft das nicht; lehnen Sie eine solche Nominierung ab.
 result-change-sitting-unknown = Für { $name } kennt der Server die Angabe „{ $label }“ nicht; der Sitz wird bei dieser Grenze nicht mitgezählt. Falls er zählt, tragen Sie ihn in den Regeln nach.
@@ -148,7 +149,7 @@ result-change-held = Für eine Stichwahl um offene Sitze müssen Sie zuerst die 
 result-change-out-of-office = { $name } hat kein anderes Amt mehr und steht wieder zur Wahl.
 
 result-change-cancelled-roll = Das Verzeichnis wurde aus der abgebrochenen Stichwahl übernommen. Was dort geändert wurde, gilt also weiter.
-result-change-cancelled-roll-lost = Das Verzeichnis der abgebrochenen Stichwahl ist nicht mehr verfügbar. Falls sich dort Stimmberechtigte oder Vollmachten geändert haben, prüfen Sie, ob das auch hier berücksichtigt ist.
+result-change-cancelled-roll-lost = Das Verzeichnis des abgebrochenen Wahlgangs ist nicht mehr verfügbar. Falls sich dort Stimmberechtigte oder Vollmachten geändert haben, prüfen Sie, ob das auch hier berücksichtigt ist.
 result-change-cancelled-withdrawal = { $name } hat die Kandidatur in der abgebrochenen Stichwahl zurückgezogen. Prüfen Sie, ob diese Person unter einem anderen Namen auf diesem Stimmzettel steht.
 result-change-cancelled-correction = Diese Berichtigung aus der abgebrochenen Stichwahl wird übernommen: „{ $text }“.
 

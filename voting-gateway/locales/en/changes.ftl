@@ -137,6 +137,7 @@ result-change-rule-new = This rule is new: { $rule }
 result-change-own-rules = A detail of its rules has changed.
 result-change-still-withdrawn = “{ $title }”: { $name } stays on the ballot, marked as withdrawn, because its rules do not work otherwise.
 result-change-quorum-of-heads = “{ $title }”: The quorum counts voters, although it was set by weight in an earlier version of this program. To count it by weight, set it again before you announce the election.
+result-change-quorum-without-unit = “{ $title }”: The quorum counts voters, not their weight. Version 0.1.3 saved a quorum of weight this way too, so set it again before voting opens if it should count weight.
 result-change-unanswered-withdrawal = A request to withdraw { $name } has not been answered, and does not carry over. They can be elected in this vote, unless you withdraw them from it.
 result-change-sitting = Still in office: { $names }. They must not stand. The server does not check this, so refuse their nomination.
 result-change-sitting-unknown = The server does not know “{ $label }” for { $name }, so their seat is not counted towards that limit. If it should be, add it in the rules.
@@ -164,7 +165,7 @@ result-change-out-of-office = { $name } no longer holds another office, and stan
 ## A run-off that is set up again
 
 result-change-cancelled-roll = The roll was copied from the cancelled run-off, so any changes made there still apply.
-result-change-cancelled-roll-lost = The roll of the cancelled run-off is no longer available. If its voters or proxies were changed, check that this one has those changes.
+result-change-cancelled-roll-lost = The roll of the cancelled round is no longer available. If its voters or proxies were changed, check that this one has those changes.
 result-change-cancelled-withdrawal = { $name } withdrew from the cancelled run-off. Check that they are not on this ballot under another name.
 result-change-cancelled-correction = This correction from the cancelled run-off carries over: “{ $text }”.
 

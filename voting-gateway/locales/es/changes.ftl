@@ -125,6 +125,7 @@ result-change-rule-new = Esta regla es nueva: { $rule }
 result-change-own-rules = Ha cambiado un detalle de sus reglas.
 result-change-still-withdrawn = «{ $title }»: { $name } sigue en la papeleta, con su retirada indicada, porque de otro modo las reglas no funcionarían.
 result-change-quorum-of-heads = «{ $title }»: el cuórum cuenta personas, aunque se fijó por peso en una versión anterior de este programa. Para que se calcule por peso, fíjelo de nuevo antes de anunciar la elección.
+result-change-quorum-without-unit = «{ $title }»: el cuórum cuenta personas, no su peso. La versión 0.1.3 también guardaba así un cuórum por peso. Si debe calcularse por peso, fíjelo de nuevo antes de que se abra la votación.
 result-change-unanswered-withdrawal = La solicitud de retirar a { $name } no ha recibido respuesta y no se traslada. Esta persona puede resultar elegida en esta votación, salvo que la retire de ella.
 result-change-sitting = Siguen en el cargo: { $names }. Quien está en el cargo no puede presentarse. El servidor no lo comprueba: rechace su candidatura.
 result-change-sitting-unknown = El servidor desconoce el dato «{ $label }» de { $name }, por lo que su puesto no cuenta para ese límite. Si debe contar, añádalo en las reglas.
@@ -148,7 +149,7 @@ result-change-held = Para celebrar en su lugar una segunda vuelta por los puesto
 result-change-out-of-office = { $name } ya no ocupa otro cargo y vuelve a presentarse.
 
 result-change-cancelled-roll = El censo se copió de la segunda vuelta anulada, así que se mantienen los cambios hechos en ella.
-result-change-cancelled-roll-lost = El censo de la segunda vuelta anulada ya no está disponible. Si cambiaron sus votantes o sus delegaciones de voto, compruebe que esta recoge esos cambios.
+result-change-cancelled-roll-lost = El censo de la vuelta anulada ya no está disponible. Si cambiaron sus votantes o sus delegaciones de voto, compruebe que esta recoge esos cambios.
 result-change-cancelled-withdrawal = { $name } se retiró de la segunda vuelta anulada. Compruebe que no figure en esta papeleta con otro nombre.
 result-change-cancelled-correction = Se mantiene esta corrección de la segunda vuelta anulada: «{ $text }».
 

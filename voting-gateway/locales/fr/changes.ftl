@@ -125,6 +125,7 @@ result-change-rule-new = Cette règle est nouvelle : { $rule }
 result-change-own-rules = Un détail de ses règles a changé.
 result-change-still-withdrawn = « { $title } » : { $name } reste sur le bulletin, avec la mention du retrait, car les règles ne s’appliqueraient pas sinon.
 result-change-quorum-of-heads = « { $title } » : le quorum compte les personnes, alors qu’il a été défini comme pondéré dans une version antérieure de ce programme. Pour le pondérer, définissez-le de nouveau avant d’annoncer l’élection.
+result-change-quorum-without-unit = « { $title } » : le quorum compte les personnes, et non leur poids. La version 0.1.3 enregistrait aussi de cette façon un quorum pondéré. S’il doit être pondéré, définissez-le de nouveau avant l’ouverture du vote.
 result-change-unanswered-withdrawal = Une demande de retrait de { $name } est restée sans réponse et n’est pas reprise. Cette personne peut être élue lors de ce vote, sauf si vous l’en retirez.
 result-change-sitting = Toujours en fonction : { $names }. Une personne en fonction ne peut pas se présenter. Le serveur ne le vérifie pas : refusez sa candidature.
 result-change-sitting-unknown = Le serveur ignore la mention « { $label } » de { $name }, dont le siège ne compte donc pas dans cette limite. S’il doit compter, ajoutez-le dans les règles.
@@ -148,7 +149,7 @@ result-change-held = Pour organiser plutôt un second tour sur les sièges vacan
 result-change-out-of-office = { $name } n’occupe plus d’autre poste et se présente de nouveau.
 
 result-change-cancelled-roll = La liste électorale a été reprise du second tour annulé, avec les modifications qui y ont été faites.
-result-change-cancelled-roll-lost = La liste électorale du second tour annulé n’est plus disponible. Si ses électeurs ou ses procurations ont changé, vérifiez que celui-ci en tient compte.
+result-change-cancelled-roll-lost = La liste électorale du tour annulé n’est plus disponible. Si ses électeurs ou ses procurations ont changé, vérifiez que celui-ci en tient compte.
 result-change-cancelled-withdrawal = { $name } a retiré sa candidature au second tour annulé. Vérifiez que cette personne ne figure pas sur ce bulletin sous un autre nom.
 result-change-cancelled-correction = Cette correction du second tour annulé est reprise : « { $text } ».
 

@@ -8,10 +8,12 @@ use poem_openapi::param::{Path, Query};
 use poem_openapi::payload::Json;
 use voting_api::codes::Code;
 use voting_api::full::{ElectionTemplate, Fields, NewVacancyElection, NextVote, Vacancies, VacancyElection, VoteDifferences};
+use voting_core::election::Phase;
 use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 use voting_gateway_base::audit::note_about;
 use voting_gateway_base::problem::Problem;
+use voting_gateway_elections::elections::derive::quorums_of_heads;
 use voting_gateway_elections::elections::vacancies::Post;
 
 use super::agenda::AgendaApi;
@@ -129,7 +131,8 @@ impl DerivedApi {
         let vote = AgendaApi(self.0.clone()).vote_of(&meeting, &vote)?;
         let language = self.0.mail.current().await?.language();
         let meetings = &self.0.meetings;
-        let next = match step.0.unwrap_or_default() {
+        let step = step.0.unwrap_or_default();
+        let next = match step {
             NextVote::ByHead => Some(meetings.derive_by_head(&meeting, &vote)?),
             NextVote::Open => meetings.successor_of(meeting.id(), &vote)?,
             NextVote::Amendment => {
@@ -149,6 +152,9 @@ impl DerivedApi {
             differences.extend(self.0.elections.unanswered_withdrawals(&[&*vote], &charter).await?);
         }
         differences.extend(meetings.notes_before_call(&meeting, &charter));
+        if step == NextVote::Open && vote.phase() == Phase::Draft {
+            differences.extend(quorums_of_heads(&charter));
+        }
         differences.extend(Box::pin(self.0.nominations.nominee_warnings(&vote)).await);
         Ok(Json(Fields::<VoteDifferences> { differences }.build()))
     }

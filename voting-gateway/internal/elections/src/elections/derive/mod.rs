@@ -31,7 +31,7 @@ pub use self::corrections::{carried_corrections, carried_from, carry_corrections
 pub use self::differences::Differences;
 pub use self::history::History;
 pub(crate) use self::posts::CalledPost;
-pub(crate) use self::quorum::quorums_of_heads;
+pub use self::quorum::quorums_of_heads;
 use self::sheet::{Sheet, with_sheets};
 pub(crate) use self::vacancy::{Holder, Member, Vacancy};
 pub use self::words::{difference, in_every_language, listed, number_of};

@@ -1,8 +1,8 @@
 //! Finds and mends a quorum of weight that an older program put into a question by head, where it counts heads like the ballots.
 
 use voting_api::VoteDifference;
-use voting_core::count::bylaws::Condition;
-use voting_core::count::{QuorumOf, Thresholds};
+use voting_core::count::bylaws::{Bar, Condition, Measure};
+use voting_core::count::{Comparison, QuorumOf, Thresholds};
 use voting_core::election::Charter;
 
 use super::sheet::{Sheet, with_sheets};
@@ -38,12 +38,21 @@ pub(super) fn with_intended_quorums(charter: Charter) -> Charter {
     with_sheets(charter, &mended)
 }
 
-/// Warns of each question that still has such a quorum.
-pub(crate) fn quorums_of_heads(charter: &Charter) -> Vec<VoteDifference> {
+/// Whether an older program may have written this for a quorum of weight. It wrote a percentage, and left out the unit.
+fn may_have_lost_its_unit(condition: &Condition) -> bool {
+    let percentage = Bar::share(Comparison::AtLeast, condition.needs.numerator(), 100);
+    *condition == Condition::new(Measure::Turnout, percentage)
+}
+
+/// Warns of each question that still has such a quorum, or may have had one.
+#[must_use]
+pub fn quorums_of_heads(charter: &Charter) -> Vec<VoteDifference> {
     let mut sentences = Vec::new();
     for sheet in Sheet::all(charter) {
         if intended_quorum(&sheet).is_some() {
             sentences.push(difference("result-change-quorum-of-heads", &[("title", &sheet.contest.title)]));
+        } else if sheet.question.is_by_head && sheet.bylaws.conditions.iter().any(may_have_lost_its_unit) {
+            sentences.push(difference("result-change-quorum-without-unit", &[("title", &sheet.contest.title)]));
         }
     }
     sentences

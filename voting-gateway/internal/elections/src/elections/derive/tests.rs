@@ -143,6 +143,30 @@ fn an_older_quorum_of_weight_in_a_vote_by_head_is_warned_of_or_mended() {
 }
 
 #[test]
+fn a_percentage_of_turnout_without_a_unit_is_doubted_in_a_vote_by_head() {
+    let with_condition = |condition: serde_json::Value| {
+        let charter = with_quorum(0, QuorumOf::Voters);
+        let mut sheets = super::sheet::Sheet::all(&charter);
+        sheets[0].bylaws.conditions.push(from_value(condition).unwrap());
+        super::sheet::with_sheets(charter, &sheets)
+    };
+    let older = with_condition(json!({"measure": "turnout", "needs": "60/100"}));
+    assert!(quorums_of_heads(&older).is_empty(), "only a vote by head lost the unit");
+    let warnings = quorums_of_heads(&by_head(older));
+    assert_eq!(warnings.len(), 1);
+    assert!(warnings[0].message.starts_with("“Chair”: The quorum counts voters, not their weight."), "{warnings:?}");
+
+    for sound in [
+        json!({"measure": "turnout", "needs": "60/100", "by": "heads"}),
+        json!({"measure": "turnout", "needs": "60/100", "by": "weight"}),
+        json!({"measure": "turnout", "needs": "2/3"}),
+        json!({"measure": "attendance", "needs": "60/100"}),
+    ] {
+        assert!(quorums_of_heads(&by_head(with_condition(sound.clone()))).is_empty(), "{sound}");
+    }
+}
+
+#[test]
 fn every_other_quorum_stays_as_it_is() {
     let poll = by_head(with_quorum(0, QuorumOf::Weight));
     for sound in [with_quorum(60, QuorumOf::Weight), by_head(with_quorum(60, QuorumOf::Voters)), poll] {

@@ -10,8 +10,9 @@ import { QuestionsStep } from '../steps/QuestionsStep';
 import { InMeeting } from '../steps/questionFields';
 import { type OpenQuestion, useOpenQuestion } from '../useOpenQuestion';
 import { Vacancies } from '../Vacancies';
+import { countedByHead } from './controls';
 import { withFile } from './file';
-import { allWritten, withTies } from './forms';
+import { allWritten, plainQuorumOf, withQuorum, withTies } from './forms';
 import { asBallot } from './SeatFields';
 import { deleteRules, type Reading, type ReadingRequest, readRules, type SavedRules, saveRules } from './service';
 
@@ -257,6 +258,20 @@ it('says that a plain quorum counts voters in a count by head, and writes one by
   await set('The quorum counts', 'weight');
   await sends({ conditions: [{ measure: 'turnout', needs: 'at least 50%', by: 'weight' }] });
   expect(requestOf(current).quorum_percent).toBe(0);
+});
+
+it.each([
+  [true, 'heads'],
+  [false, undefined],
+])('states the unit of a meeting’s quorum of voters only in a count by head: %s', (isByHead, by) => {
+  const question = { ...newQuestion(), isByHead, quorum: 50 };
+  const { rules } = withQuorum(question, plainQuorumOf(question), true);
+  expect(rules?.conditions).toEqual([{ measure: 'turnout', needs: 'at least 50%', by }]);
+});
+
+it('gives a quorum its unit when the question is switched to a count by head', async () => {
+  await show({ rules: { conditions: [{ measure: 'turnout', needs: 'at least 50%' }] } });
+  expect(countedByHead(current).rules?.conditions).toEqual([{ measure: 'turnout', needs: 'at least 50%', by: 'heads' }]);
 });
 
 it.each([

@@ -20,6 +20,7 @@ import {
   partsOf,
   withCondition,
   withLastStep,
+  withQuorumUnits,
 } from './controls';
 import { documentOf, isMoreYesThanNo } from './document';
 import { withoutRules } from './file';
@@ -63,9 +64,10 @@ function percentOf(quorum: Quorum): number | undefined {
 }
 
 /** Sets the quorum of the document, and leaves the plain one as it is. */
-export function withWrittenQuorum({ rules }: QuestionDraft, quorum: Quorum): Changes {
+export function withWrittenQuorum({ rules, isByHead }: QuestionDraft, quorum: Quorum): Changes {
   const condition = quorum.figure.trim() === '' ? null : conditionOf(quorum);
-  return { rules: { ...rules, ...withCondition(rules, isQuorum, condition) } };
+  const written = { ...rules, ...withCondition(rules, isQuorum, condition) };
+  return { rules: isByHead ? withQuorumUnits(written) : written };
 }
 
 /** Without a quorum, the base only marks a poll, which stays one. */

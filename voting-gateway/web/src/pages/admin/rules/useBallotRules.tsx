@@ -10,6 +10,7 @@ import { SettingFields } from '../SettingFields';
 import { settingsOf } from '../settings';
 import { useAudienceWords } from '../steps/AudienceWords';
 import { ChoiceCountFields } from '../steps/RuleFields';
+import { countedByHead } from './controls';
 import { isMoreYesThanNo } from './document';
 import { GroupFields } from './GroupFields';
 import { groupsOf } from './groups';
@@ -123,7 +124,7 @@ export function useBallotRules({ onAudience, ...fields }: EditorProps, controls:
       // An election sets it beside the audience, where the roll's weights are known.
       isOffered: onAudience === undefined,
       paths: onAudience ? [] : ['by_head'],
-      added: { isByHead: true },
+      added: countedByHead(question),
       removed: { isByHead: false },
     },
     {

@@ -10,6 +10,7 @@ import { contestField, useWantedField } from '../fieldPath';
 import { Fold, SelectField } from '../fields';
 import { useErrorOf, useIssueText } from '../IssueList';
 import type { AudienceDraft, QuestionDraft } from '../model';
+import { countedByHead } from '../rules/controls';
 import type { RollFacts } from '../sealable';
 import { useAudiences } from '../useAudiences';
 import type { DraftState } from '../useDraft';
@@ -125,7 +126,7 @@ function AudienceFields({ id, state, roll, question, place }: Omit<QuestionAudie
           label={t('counted')}
           value={isByHead ? 'head' : 'weight'}
           options={(['weight', 'head'] as const).map((value) => ({ value, label: t(`countedBy.${value}`) }))}
-          onChange={(by) => state.changeQuestion(key, () => ({ isByHead: by === 'head' }))}
+          onChange={(by) => state.changeQuestion(key, (now) => (by === 'head' ? countedByHead(now) : { isByHead: false }))}
         />
       )}
     </>
