@@ -56,12 +56,12 @@ async fn a_similar_name_at_another_address_inherits_nothing() {
 }
 
 #[tokio::test]
-async fn a_nominee_who_changes_their_surname_or_their_address_stays_the_nominee() {
+async fn a_nominee_who_adds_a_surname_or_changes_their_address_stays_the_nominee() {
     let club = Club::start().await;
     let election = club.call(Draft::new("Board"), json!({"supporters": 1})).await;
     let number = club.stand(&election, "Ada").await;
     club.second(&election, "Ben", number).await;
-    election.correct_voter("1", &named("Ada Smith")).await.unwrap();
+    election.correct_voter("1", &named("Ada Smith (Lee)")).await.unwrap();
     let moved = VoterFacts { email: Some("lee@example.net".to_owned()), ..VoterFacts::default() };
     election.correct_voter("2", &moved).await.unwrap();
 
@@ -173,6 +173,17 @@ async fn an_export_has_only_the_nominations_of_the_person_in_the_member_list() {
 
     club.office.members().import(&MemberImport::new("Member no;Name;Employer\n1;Ada Lee;Ada\n".to_owned())).await.unwrap();
     assert_eq!(club.exported_nominations("2").await, of_tom, "only the roll says whose number it is");
+    club.gateway.stop().await;
+}
+
+#[tokio::test]
+async fn the_office_sees_no_successors_groups_beside_a_predecessor() {
+    let club = Club::start().await;
+    let election = both_have_taken_part(&club).await;
+    club.list_as("Tom Lee", "tom@example.org").await;
+    let shown = election.nominations().show().await.unwrap().nominations;
+    let has_groups = |place: usize| shown[place].supporters.iter().flatten().any(|supporter| supporter.groups.is_some());
+    assert_eq!([has_groups(0), has_groups(1)], [false, true], "Ben has supported Ada, and Tom Cem");
     club.gateway.stop().await;
 }
 

@@ -23,11 +23,21 @@ impl Nominations {
         }
         let listed = self.members.groups_as_listed(labels.into_iter().collect()).await?;
         let audiences = self.rolls.drafted_audiences(election).await?;
+        // The member list has the groups of whoever has a leaver's number now.
+        let mut leavers = BTreeSet::new();
+        for person in book.people() {
+            if book.departed.has_left_roll(person) {
+                leavers.insert((person.label, person.name));
+            }
+        }
         for nomination in &mut list.nominations {
             let name = nomination.post.and_then(|post| self.audience_of(book, post));
             let audience = audiences.iter().find(|audience| name.as_ref() == Some(&audience.name));
             for party in parties(nomination) {
-                describe(party, &listed, audience);
+                let has_left = leavers.contains(&(party.label.as_deref().unwrap_or_default(), party.name.as_str()));
+                if !has_left {
+                    describe(party, &listed, audience);
+                }
             }
         }
         Ok(())

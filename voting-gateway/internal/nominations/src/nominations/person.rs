@@ -23,6 +23,10 @@ pub struct DataSubject {
     labels: BTreeSet<String>,
     /// Their entries in the member list and on a roll. Without any, the labels alone decide.
     entries: Vec<Voter>,
+    /// Whether their email address is enough, under any name.
+    goes_by_email: bool,
+    /// Whether a similar name is enough, at any address.
+    goes_by_name: bool,
 }
 
 impl<'a> Person<'a> {
@@ -37,13 +41,12 @@ impl<'a> Person<'a> {
 
     /// Like [`Self::is`], whatever the labels are.
     fn resembles(self, later: Person<'_>) -> bool {
-        let Some(fingerprint) = self.fingerprint else { return may_be_corrected(self.name, later.name) };
-        if fingerprint.is_somebody_else(later.fingerprint) {
-            return false;
-        }
-        // A postal address would not do: "Mr Lee" may have sold his flat to "Mr Ott".
-        let has_same_email = later.fingerprint.is_some_and(|later| fingerprint.has_email_of(later));
-        may_be_corrected(self.name, later.name) || (has_same_email && has_same_first_names(self.name, later.name))
+        let is_somebody_else = self.fingerprint.is_some_and(|own| own.is_somebody_else(later.fingerprint));
+        !is_somebody_else && may_be_corrected(self.name, later.name)
+    }
+
+    fn has_email_of(self, other: Person<'_>) -> bool {
+        self.fingerprint.zip(other.fingerprint).is_some_and(|(own, other)| own.has_email_of(other))
     }
 }
 
@@ -57,14 +60,27 @@ impl DataSubject {
                 entries.push(on_roll.clone());
             }
         }
-        Self { labels, entries }
+        Self { labels, entries, goes_by_email: false, goes_by_name: false }
+    }
+
+    /// An export must show nothing of somebody else, but an erasure must leave nothing of the member, so it covers doubtful cases too.
+    /// A similar name is enough only once the nominations `are_over`, when the loss of a relative's support changes nothing.
+    #[must_use]
+    pub fn for_erasure(self, are_over: bool) -> Self {
+        Self { goes_by_email: true, goes_by_name: are_over, ..self }
     }
 
     pub(super) fn is(&self, person: Person<'_>) -> bool {
         if !self.labels.contains(person.label) {
             return false;
         }
-        self.entries.is_empty() || self.entries.iter().any(|entry| person.resembles(Person::of(entry)))
+        self.entries.is_empty() || self.entries.iter().any(|entry| self.fits(person, Person::of(entry)))
+    }
+
+    fn fits(&self, person: Person<'_>, entry: Person<'_>) -> bool {
+        person.resembles(entry)
+            || (self.goes_by_email && person.has_email_of(entry))
+            || (self.goes_by_name && may_be_corrected(person.name, entry.name))
     }
 }
 
@@ -85,24 +101,6 @@ fn has_words_of(name: &str, other: &str) -> bool {
 fn may_stand_for(written: &str, word: &str) -> bool {
     let is_initial = written.chars().count() == 1 && word.starts_with(written);
     is_initial || strsim::osa_distance(written, word) <= 1
-}
-
-/// One name may have more of them, because a surname of several words looks like further first names.
-fn has_same_first_names(one: &str, other: &str) -> bool {
-    let one = first_names(one);
-    let other = first_names(other);
-    !one.is_empty() && !other.is_empty() && (one.starts_with(&other) || other.starts_with(&one))
-}
-
-/// Returns the words after a comma, as in "Lee, Ada", or else all but the last.
-fn first_names(name: &str) -> Vec<String> {
-    let name = plain_spelling(name);
-    if let Some((_, after_comma)) = name.split_once(',') {
-        return words(after_comma).map(str::to_owned).collect();
-    }
-    let mut names: Vec<String> = name.split_whitespace().map(str::to_owned).collect();
-    names.pop();
-    names
 }
 
 fn words(name: &str) -> impl Iterator<Item = &str> {
@@ -144,15 +142,32 @@ mod tests {
     }
 
     #[test]
-    fn another_surname_is_the_same_person_only_at_the_same_email_address() {
-        let email = Some("ada@example.org");
-        for married in ["Ada Smith", "Smith, Ada", "Ada van der Berg", "Ada Smith-Jones"] {
-            assert!(is_same(&entry("Ada Lee", email), &entry(married, email)), "{married}");
-            assert!(!is_same(&entry("Ada Lee", None), &entry(married, None)), "{married}");
+    fn a_shared_mailbox_does_not_make_two_names_one_person() {
+        let email = Some("agent@example.org");
+        for (earlier, later) in [
+            ("DUPONT Marie", "DUPONT Pierre"),
+            ("Mr Lee", "Mr Ott"),
+            ("Familie Müller", "Familie Schmidt"),
+            ("Ada Lee, PhD", "Tom Ott, PhD"),
+            ("Ada Lee", "Ada Smith"),
+        ] {
+            assert!(!is_same(&entry(earlier, email), &entry(later, email)), "{later}");
         }
-        assert!(!is_same(&entry("Dr Ada Lee", email), &entry("Dr Tom Ott", email)));
-        let in_flat = |name: &str| Voter { postal: Some("Flat 3".to_owned()), ..entry(name, None) };
-        assert!(!is_same(&in_flat("Mr Lee"), &in_flat("Mr Ott")));
+        assert!(is_same(&entry("Ada Lee", email), &entry("Ada Smith (Lee)", email)));
+    }
+
+    #[test]
+    fn an_erasure_covers_doubtful_entries_that_an_export_leaves_out() {
+        let earlier = entry("Ada Lee", Some("ada@example.org"));
+        for (name, email, covered) in [
+            ("Ada Smith", "ada@example.org", [false, true, true]),
+            ("Ada M. Lee", "home@example.net", [false, false, true]),
+            ("Tom Ott", "tom@example.org", [false, false, false]),
+        ] {
+            let export = DataSubject::new(BTreeSet::from([earlier.label.clone()]), Some(&entry(name, Some(email))), Some(&earlier));
+            let subjects = [export.clone(), export.clone().for_erasure(false), export.for_erasure(true)];
+            assert_eq!(subjects.map(|subject| subject.is(Person::of(&earlier))), covered, "{name}");
+        }
     }
 
     #[test]

@@ -11,7 +11,7 @@ use voting_gateway_base::kept_responses::forget_responses;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_mail::template::Kind;
 use voting_gateway_mailings::mail::queue::Delivery;
-use voting_gateway_nominations::nominations::{DataSubject, storage as nominations};
+use voting_gateway_nominations::nominations::{DataSubject, is_over, storage as nominations};
 use voting_gateway_rolls::roll::{Voter, typed_label};
 
 use super::service::Erasures;
@@ -39,10 +39,10 @@ impl Erasures {
         let known = self.members.known(&label).await?;
         let labels = known.as_ref().map_or_else(|| BTreeSet::from([label]), |known| known.labels.iter().cloned().collect());
         let listings = self.listings(&labels).await?;
+        let newest = listings.last().map(|listing| &listing.voter);
         let mut parts = Vec::new();
         for (election, on_roll) in self.entries_in_calls(&labels).await? {
             // Of somebody who has left the member list, only the rolls say who they are.
-            let newest = listings.last().map(|listing| &listing.voter);
             let described = known.as_ref().map(|known| &known.voter).or(on_roll.as_ref()).or(newest);
             let subject = DataSubject::new(labels.clone(), described, on_roll.as_ref());
             parts.extend(nominations::of_member(self.store.as_ref(), &election, &subject).await?);
@@ -80,7 +80,7 @@ impl Erasures {
         let store = self.store.as_ref();
         for (election, on_roll) in self.entries_in_calls(labels).await? {
             if !matches!(storage::stage(store, election.id()).await?, Stage::Held(_)) {
-                let subject = DataSubject::new(labels.clone(), Some(member), on_roll.as_ref());
+                let subject = DataSubject::new(labels.clone(), Some(member), on_roll.as_ref()).for_erasure(is_over(&election));
                 nominations::erase_member(store, election.id(), &subject).await?;
             }
         }

@@ -130,7 +130,7 @@ impl Club {
         let subject = DataSubject::new(BTreeSet::from([voter.label.clone()]), Some(voter), on_roll);
         let exported = self.book.nominations.iter().map(|known| self.book.entries_about(known, &subject).len()).collect();
         let mut left = Vec::new();
-        for changed in self.book.without(&subject).unwrap() {
+        for changed in self.book.without(&subject.for_erasure(false)).unwrap() {
             let names: Vec<&str> = changed.people().map(|person| person.name).collect();
             left.push(json!([changed.number, names]));
         }
