@@ -49,7 +49,7 @@ pub(crate) async fn warn_of_unanswered_withdrawal(election: &Election, out: &Out
     let fate = if is_too_late_to_withdraw(election).await {
         "and has lapsed, so they were not left out"
     } else {
-        "so they can still be elected. It lapses once the vote is counted, decided or cancelled"
+        "so that candidate can still be elected. It lapses once the vote is counted, decided or cancelled"
     };
     out.warn(format!("a request to withdraw a candidate is unanswered, {fate}: voting elections withdraw {}", election.id()));
     true
@@ -58,7 +58,7 @@ pub(crate) async fn warn_of_unanswered_withdrawal(election: &Election, out: &Out
 /// Warns a teller or a trustee that a request to withdraw a candidate is unanswered. They may not read the request itself.
 pub(crate) fn warn_before_counting(out: &Output) {
     out.warn(
-        "a request to withdraw a candidate is unanswered, so they can still be elected. It lapses once the vote is counted: \
+        "a request to withdraw a candidate is unanswered, so that candidate can still be elected. It lapses once the vote is counted: \
          ask an organiser whether to wait",
     );
 }

@@ -50,7 +50,7 @@ fn a_typo_is_corrected_and_an_old_link_votes_in_the_replacement() {
 
 #[test]
 fn each_step_of_a_count_warns_of_an_unanswered_withdrawal_and_takes_any_former_name() {
-    const UNANSWERED: &str = "a request to withdraw a candidate is unanswered, so they can still be elected";
+    const UNANSWERED: &str = "a request to withdraw a candidate is unanswered, so that candidate can still be elected";
     let server = Server::start("");
     let ann = server.administrator("ann@example.org");
     let ben = server.administrator("ben@example.org");
@@ -75,7 +75,7 @@ fn each_step_of_a_count_warns_of_an_unanswered_withdrawal_and_takes_any_former_n
 
 #[test]
 fn a_teller_and_a_trustee_learn_only_that_a_withdrawal_is_unanswered() {
-    const UNANSWERED: &str = "a request to withdraw a candidate is unanswered, so they can still be elected";
+    const UNANSWERED: &str = "a request to withdraw a candidate is unanswered, so that candidate can still be elected";
     let server = Server::start("");
     let ann = server.administrator("ann@example.org");
     let teller = Person::at(&server.url);

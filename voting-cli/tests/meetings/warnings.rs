@@ -83,7 +83,7 @@ fn a_cancellation_and_a_count_by_head_warn_of_an_unanswered_withdrawal() {
     admin.line(withdraw).exits(0);
     let cancel = ["meetings", "cancel-vote", "Autumn", "--reason", "Wifi"];
     typed(&admin, &cancel, &[("[y/N] ", "n\n")]).exits(2).says("the vote stays as it is");
-    admin.run(&cancel).exits(0).on_stderr("is unanswered, so they can still be elected");
+    admin.run(&cancel).exits(0).on_stderr("is unanswered, so that candidate can still be elected");
     admin.line("meetings repeat Autumn").exits(0).on_stderr(NOT_CARRIED_OVER);
 
     admin.line(withdraw).exits(0);

@@ -108,7 +108,7 @@ impl Withdrawal {
     }
 }
 
-/// Whether a request may still change who can be elected: it is neither declined nor carried out, and the candidate still stands.
+/// Whether a request is neither declined nor carried out, and the candidate still stands.
 pub fn is_pending(request: &Request<Withdrawal>, election: &ElectionState) -> bool {
     let is_settled = request.answer.as_ref().is_some_and(|answer| !answer.agrees || answer.is_done);
     !is_settled && !request.proposal.is_applied(election)
@@ -187,7 +187,7 @@ impl Elections {
                 let Some(name) = round.wording(&place) else { continue };
                 // A meeting's next round has the words that ballots were bound to, and an election's the corrected ones.
                 let original = round.original_wording(&place).unwrap_or(name);
-                if request.answer.is_none() && (stands_in(next, name) || stands_in(next, original)) {
+                if is_pending(&request, round) && (stands_in(next, name) || stands_in(next, original)) {
                     let sentence = difference("result-change-unanswered-withdrawal", &[("name", name)]);
                     if !sentences.contains(&sentence) {
                         sentences.push(sentence);
