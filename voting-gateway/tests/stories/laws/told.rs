@@ -4,12 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 use voting_client::Voter;
-use voting_client::api::{Presence, VotingStatus};
+use voting_client::api::full::NextVote;
+use voting_client::api::{Presence, RunOffKeep, VotingStatus};
 use voting_client::office::Election;
 use voting_core::ElectionId;
 
 use crate::fault::{Checked, ensure};
-use crate::model::Vote;
+use crate::model::{Phase, Vote};
 use crate::stage::{Counted, Stage};
 use crate::story::own_rules::{OpenLists, employer_of};
 use crate::story::{Name, Who, label_of};
@@ -27,6 +28,30 @@ pub(crate) async fn check_declined(member: &Voter, holder: &str) -> Checked {
     let standing = member.standing_full().await?;
     let is_told = standing.holder.is_none() && standing.declined.as_ref().is_some_and(|declined| declined.holder == holder);
     ensure!(is_told, WhatPeopleAreToldIsTrue, "The member's page says {standing:?}.");
+    Ok(())
+}
+
+/// A request to withdraw is pending until it is answered. Until then, the chair is told that a repeat would let it lapse.
+pub(crate) async fn check_unanswered(stage: &Stage<'_, '_>, item: usize, id: ElectionId, is_unanswered: bool) -> Checked {
+    let requests = stage.office.election(id).withdrawals_full().await?.requests;
+    let is_pending = requests.iter().any(|request| request.pending == Some(true));
+    ensure!(is_pending == is_unanswered, WhatPeopleAreToldIsTrue, "The requests to withdraw are shown as {requests:?}.");
+    if !stage.story.is_meeting() || stage.year.model.votes[item].phase != Phase::Open {
+        return Ok(());
+    }
+    let vote = stage.office.meeting(stage.year.home()).vote(id);
+    // A vote that cannot be repeated has no differences.
+    let Ok(differences) = vote.differences(NextVote::Repeat, RunOffKeep::All, None).await else { return Ok(()) };
+    let is_told = differences.iter().any(|difference| difference.message.contains("has not been answered"));
+    ensure!(is_told == is_unanswered, WhatPeopleAreToldIsTrue, "Before a repeat, the chair is told {differences:?}.");
+    Ok(())
+}
+
+/// The draft of a run-off says that it may have been held already, if and only if a restore has followed the earlier round.
+pub(crate) async fn check_lost_round(draft: &Election, may_be_lost: bool) -> Checked {
+    let differences = draft.show().await?.election.full.differences;
+    let is_told = differences.iter().any(|difference| difference.message.contains("restored from a backup"));
+    ensure!(is_told == may_be_lost, WhatPeopleAreToldIsTrue, "The draft of the run-off says {differences:?}.");
     Ok(())
 }
 

@@ -79,6 +79,8 @@ pub(crate) struct Year<'a> {
     /// A replacement before its announcement, and after it. It then has the earlier election's place among the homes.
     draft: Option<ElectionId>,
     pub(crate) replacement: Option<ElectionId>,
+    /// The rounds that had been announced when the server was last restored.
+    restored: Vec<ElectionId>,
     pub(crate) confirmed: Vec<Confirmed>,
     pub(crate) counted: Vec<Counted<'a>>,
     used: Used,
@@ -225,6 +227,7 @@ impl<'a> Year<'a> {
             corrections: Vec::new(),
             draft: None,
             replacement: None,
+            restored: Vec::new(),
             confirmed: Vec::new(),
             counted: Vec::new(),
             used: Used::default(),
@@ -433,6 +436,7 @@ impl<'a> Stage<'a, '_> {
         self.sessions.clear();
         let lost = self.year.confirmed.split_off(earlier.confirmed.len());
         self.year = earlier;
+        self.year.restored.clone_from(&self.year.homes);
         // Devices are not restored.
         self.changed_since_backup.drain(..).for_each(|who| self.year.model.apply(&Step::ChangeDevice { who }));
         Ok(laws::ballots::check_told_of_loss(&lost).await?)

@@ -7,6 +7,7 @@ use voting_client::api::{
     NewNomination, NewSealing, NominationCall, NominationDecision, NominationRules, NominationSupport, NomineeConsent,
     RulesDocument, VoteTime,
 };
+use voting_client::office::VoterList;
 use voting_core::seams::Clock as _;
 
 use super::organiser::REASON;
@@ -67,6 +68,7 @@ impl Stage<'_, '_> {
         office.decide(page.propose(&own).await?.number, &NominationDecision::refuse(REASON)).await?;
         self.check_needs_nominee("Closing", office.close_early()).await?;
         office.close_early().await?;
+        self.check_warns_of_leaver(story.agenda[item].questions[0].last_candidate()).await?;
         self.sessions.clear();
         self.year.nominated_in = Some(home);
         Ok(())
@@ -82,6 +84,35 @@ impl Stage<'_, '_> {
         ensure!(is_refused, WhatIsForbiddenIsRefused, "The nominee has left the roll. {what} gives {answer:?}.");
         roll.enrol_from_file(list_of(self.story, [nominee].into_iter())).await?;
         self.year.links.remove(&(roll.id(), label_of(nominee)));
+        Ok(())
+    }
+
+    /// Takes the nominee off the roll after the close, and then gives their number to somebody else. The draft must say so both times.
+    async fn check_warns_of_leaver(&mut self, name: &str) -> Checked {
+        let [_, nominee, _] = NOMINATORS;
+        let label = label_of(nominee);
+        let roll = self.office.election(self.year.home());
+        let warning = format!("{name} was nominated, but is no longer on the roll");
+        let is_warned = async || -> voting_client::Result<bool> {
+            Ok(roll.show().await?.election.full.differences.iter().any(|difference| difference.message.contains(&warning)))
+        };
+        ensure!(
+            !is_warned().await?,
+            WhatPeopleAreToldIsTrue,
+            "The draft says that the nominee has left, but they are on the roll."
+        );
+        roll.remove_voters([label.clone()]).await?;
+        ensure!(is_warned().await?, WhatPeopleAreToldIsTrue, "The nominee has left the roll, and the draft does not say so.");
+        let successor = format!("Member number,Name,Email,Weight,Section\n{label},Quentin Oakes,successor@example.org,1,Adults\n");
+        roll.enrol_from_file(VoterList::csv(successor)).await?;
+        ensure!(
+            is_warned().await?,
+            WhatPeopleAreToldIsTrue,
+            "Somebody else has the nominee's number, and the draft does not say so."
+        );
+        roll.remove_voters([label.clone()]).await?;
+        roll.enrol_from_file(list_of(self.story, [nominee].into_iter())).await?;
+        self.year.links.remove(&(roll.id(), label));
         Ok(())
     }
 

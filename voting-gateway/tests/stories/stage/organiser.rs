@@ -48,8 +48,10 @@ impl Stage<'_, '_> {
                 let option = question.options.iter().position(|name| *name == option).ok_or(Setback::Pointless)?;
                 let [first, second] = self.site.officers().await.clone().map(|officer| officer.election(id));
                 let request = first.request_withdrawal(0, option as u16, REASON).await?;
+                laws::told::check_unanswered(self, item, id, true).await?;
                 self.give_up_unless(second.agree_to_withdrawal(request.number).await, second.decline_withdrawal(request.number))
                     .await?;
+                laws::told::check_unanswered(self, item, id, false).await?;
             }
             Step::AnnounceOutcome { item } => {
                 let id = self.year.id(item)?;
@@ -182,6 +184,7 @@ impl Stage<'_, '_> {
         } else {
             let new = NewRunOff { contest: offer.as_ref().map_or(0, |offer| offer.place as u16), keep: rule, title: None };
             let id = earlier.run_off(&new).await?.election.id;
+            laws::told::check_lost_round(&self.office.election(id), self.year.restored.contains(&earlier.id())).await?;
             self.year.homes.push(id);
             let opened = async { self.publish_with_ceremony(id).await.and(self.open_election(id).await) }.await;
             self.judge(Ruling::Allowed, opened)?;
