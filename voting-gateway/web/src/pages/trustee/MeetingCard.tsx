@@ -28,8 +28,10 @@ export function MeetingCard({ status, keeper, publicKey }: MeetingCardProps) {
     queries: closed.map(({ id }) => ({ ...turnsQuery(id), refetchInterval: TURN_POLL_MS, refetchIntervalInBackground: true })),
   });
   // A vote that waits for other trustees or for the tellers must not hold up the next one.
-  const due = closed.find((_, at) => turns[at]?.data?.due.some(({ trustee }) => trustee === status.number));
-  const current = due ?? closed.at(-1);
+  const due = closed.filter((_, at) => turns[at]?.data?.due.some(({ trustee }) => trustee === status.number));
+  // Nor must one that waits for the answer to a withdrawal request, although it stays due.
+  const held = closed.filter((_, at) => turns[at]?.data?.withdrawal_pending);
+  const current = due.find((vote) => !held.includes(vote)) ?? due[0] ?? closed.at(-1);
   const isOver = meeting?.phase === 'published' || meeting?.phase === 'cancelled';
   const work = (
     <>
