@@ -16,7 +16,7 @@ interface Script {
   accepts?: boolean;
   hasNoSteps?: boolean;
   /** Its first answers on whether a withdrawal is pending. */
-  pending?: boolean[];
+  pending?: (boolean | Problem)[];
 }
 
 const CLOSED = new Error('closed');
@@ -78,7 +78,11 @@ function run(script: Script): Promise<string[]> {
         duty = next;
         return next;
       },
-      isWithdrawalPending: async () => pending.shift() ?? false,
+      async isWithdrawalPending() {
+        const next = pending.shift() ?? false;
+        if (next instanceof Problem) throw next;
+        return next;
+      },
       onActivity,
       onReview: () => undefined,
       onSent: async () => undefined,
@@ -112,6 +116,23 @@ describe('a shift', () => {
 
   it('decrypts despite a withdrawal request if the trustee says so', async () => {
     expect(await run({ turns: ['decrypt', 'decrypt'], pending: [true, true, true], accepts: true })).toEqual([
+      ...['withdrawal', '3 s'],
+      ...['verify', 'remember these', 'shares'],
+    ]);
+  });
+
+  it('keeps its finished work while it cannot ask about withdrawals', async () => {
+    const lost = refusal('network', 0);
+    expect(await run({ turns: ['decrypt'], pending: [false, lost, lost] })).toEqual([
+      ...['verify', 'unreachable', '3 s', 'unreachable', '3 s'],
+      ...['remember these', 'shares'],
+    ]);
+    await expect(run({ turns: ['decrypt'], pending: [false, refusal('forbidden', 403)] })).rejects.toThrow('forbidden');
+  });
+
+  it('no longer asks about withdrawals once the trustee has chosen not to wait', async () => {
+    const pending = [true, refusal('network', 0)];
+    expect(await run({ turns: ['decrypt', 'decrypt'], pending, accepts: true })).toEqual([
       ...['withdrawal', '3 s'],
       ...['verify', 'remember these', 'shares'],
     ]);

@@ -10,7 +10,7 @@
 import { problemFrom } from 'voting-sdk/api/problem';
 import type { Strike } from 'voting-sdk/audit/determinations';
 import type { Decrypted, History } from './device';
-import { type Delay, deliver, type Line, PAUSE_MS, willPass } from './posting';
+import { type Delay, deliver, type Line, PAUSE_MS, pauseAfter, willPass } from './posting';
 
 /** A round downloads and verifies everything, so the pause after one that achieves nothing doubles, up to this. */
 const PAUSE_MS_MAX = 60_000;
@@ -137,7 +137,9 @@ export class Shift {
 
   /** Tells the trustee of a request that the count would make lapse, and returns whether to wait for its answer. */
   private async holdForWithdrawal(): Promise<boolean> {
-    const isPending = await this.job.isWithdrawalPending();
+    if (this.skipsWithdrawal) return false;
+    const isPending = await this.isWithdrawalPending();
+    // The trustee may have chosen not to wait while the question was on its way.
     if (!isPending || this.skipsWithdrawal) return false;
     const accept = (): void => {
       this.skipsWithdrawal = true;
@@ -145,6 +147,20 @@ export class Shift {
     };
     this.job.onActivity({ at: 'withdrawal', accept });
     return true;
+  }
+
+  /** Asks until the gateway answers, because a failure would throw away a mix that has taken minutes. */
+  private async isWithdrawalPending(): Promise<boolean> {
+    for (;;) {
+      try {
+        return await this.job.isWithdrawalPending();
+      } catch (error) {
+        const problem = problemFrom(error);
+        if (!willPass(problem)) throw error;
+        this.job.onActivity({ at: 'delayed', delay: 'unreachable' });
+        await this.job.line.pause(pauseAfter(problem));
+      }
+    }
   }
 
   private async askAboutDangers({ ballots, ballotsHash, isRestored, strikes = [] }: Review, [before]: Decrypted[]): Promise<void> {

@@ -28,6 +28,9 @@ const OVERTAKEN = new Set([
 /** Whether waiting may cure a problem. */
 export const willPass = (problem: Problem): boolean => problem.isTransient && problem.code !== 'client_fault';
 
+/** How many milliseconds to wait before repeating a request that has failed. */
+export const pauseAfter = ({ retryAfter }: Problem): number => (retryAfter ? retryAfter * 1_000 : PAUSE_MS);
+
 /** Sends an entry until it is recorded. Returns false if it has been overtaken, so that the trustee must look again. */
 export async function deliver(line: Line, entry: string, onDelay: (delay: Delay) => void): Promise<boolean> {
   for (;;) {
@@ -42,7 +45,7 @@ export async function deliver(line: Line, entry: string, onDelay: (delay: Delay)
       if (problem.code === 'mix_busy' || problem.code === 'mix_block_full') onDelay('busy');
       else if (willPass(problem)) onDelay('unreachable');
       else throw error;
-      await line.pause(problem.retryAfter ? problem.retryAfter * 1_000 : PAUSE_MS);
+      await line.pause(pauseAfter(problem));
     }
   }
 }
