@@ -10,6 +10,7 @@ import { withTexts } from '../../i18n/sections';
 import { Notice } from '../../ui/Notice';
 import { excerptsOf } from '../mistakes/excerpts';
 import type { RemarksProps } from '../mistakes/Remarks';
+import { relevantCorrections } from '../mistakes/relevant';
 
 export const Extra = lazy(() => withTexts('questions', () => import('../questions/Extra')));
 
@@ -41,8 +42,8 @@ export const Wording = ({ contest }: { contest: Contest }): ReactNode =>
   contest.text || contest.attachments?.length ? <Extra part="wording" contest={contest} /> : null;
 
 /** The old and the new words alone. The ballot has changed already, and must not do so unnoticed. */
-const BareCorrections = ({ of }: RemarksProps): ReactNode =>
-  of.corrections?.map((correction, at) => {
+const BareCorrections = ({ of, question, isLater }: RemarksProps): ReactNode =>
+  relevantCorrections(of.corrections, question, isLater).map((correction, at) => {
     const { before, after } = excerptsOf(correction);
     // biome-ignore lint/suspicious/noArrayIndexKey: two corrections may say the same.
     return <Notice key={at} urgent>{`“${before}” → “${after}”`}</Notice>;

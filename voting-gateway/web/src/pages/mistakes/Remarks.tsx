@@ -8,6 +8,7 @@ import { ButtonLink } from '../../ui/Button';
 import { useRegion } from '../../ui/hooks';
 import { Notice } from '../../ui/Notice';
 import { CancelReason } from '../cancelled';
+import { relevantCorrections } from './relevant';
 import { inWords } from './words';
 
 type Texts = Pick<Election, 'title' | 'description' | 'contests'>;
@@ -28,11 +29,7 @@ export interface RemarksProps {
 
 export default function Remarks({ of, question, shown, hasMotion = false, isLater = false, isPlain = false }: RemarksProps) {
   const t = useTranslations('mistakes.correction');
-  const isHere = ({ question: its }: Correction): boolean =>
-    question === undefined || (its === undefined ? !isLater : its === question);
-  const all = of.corrections?.filter(isHere) ?? [];
-  // A meeting's later round repeats the corrections of an earlier one.
-  const corrections = all.filter(({ carried_from: origin }) => !all.some(({ election_id: id }) => id === origin));
+  const corrections = relevantCorrections(of.corrections, question, isLater);
   if (isPlain) return <CorrectionLines corrections={corrections} />;
   const texts = question === undefined ? shown : textsOf(of, question);
   // A name or a motion's wording decides what a vote is for, so the voter must see the change once. Here no review follows to show it.

@@ -15,6 +15,7 @@ vi.mock('../elections/Secrecy', () => ({ Secrecy: () => null }));
 vi.spyOn(console, 'error').mockImplementation(() => undefined);
 
 const changed = (before: string, after: string) => ({
+  election_id: 'first',
   question: 0,
   option: 0,
   corrected: after,
@@ -39,6 +40,22 @@ it('keeps the ballot, and shows both names', async () => {
   await screen.findByText('Bob → Rob');
   await screen.findByText('“Tresurer” → “Treasurer”');
   expect(screen.queryByRole('heading')).toBeNull();
+});
+
+it.each([
+  [false, ['“Bord” → “Board”', '“Cid” → “Cyd”']],
+  [true, ['“Cid” → “Cyd”']],
+])('shows a question only its own corrections, once each (a later page: %s)', async (isLater, expected) => {
+  const own = { place: 'option', ...changed('Cid', 'Cyd'), question: 1 };
+  const all = [
+    { place: 'title', ...changed('Bord', 'Board'), question: undefined },
+    { place: 'option', ...changed('Bob', 'Rob') },
+    own,
+    { ...own, election_id: 'second', carried_from: 'first' },
+  ] as never;
+  await show(<Remarks of={{ corrections: all }} question={1} isLater={isLater} />);
+  const notices = await screen.findAllByRole('alert');
+  expect(notices.map(({ textContent }) => textContent)).toEqual(expected);
 });
 
 it('keeps the review', async () => {
