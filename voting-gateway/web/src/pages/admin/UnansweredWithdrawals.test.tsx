@@ -10,6 +10,7 @@ import { TieDialog } from './decisions/TieDialog';
 import { CancelVote } from './meetings/Cancel';
 import { HeldFigures } from './meetings/Secrecy';
 import { DecideItem } from './meetings/session/Decide';
+import { isPending } from './UnansweredWithdrawals';
 
 vi.mock('./service', async (original) => ({
   ...(await original<object>()),
@@ -72,4 +73,9 @@ it.each(STEPS)('warns of an unanswered withdrawal before %s', async (_, node, wo
   await screen.findByText(words);
   screen.getByText('The request to withdraw Bob is still open');
   expect(screen.queryByText(/withdraw (Ada|Cyd)/)).toBeNull();
+});
+
+it('treats an interrupted approval as pending, unless the gateway says otherwise', () => {
+  expect(isPending({ state: 'agreed' } as never, [])).toBe(true);
+  expect(isPending({ state: 'agreed', pending: false } as never, [])).toBe(false);
 });

@@ -5,12 +5,17 @@ import type { WithdrawalRequest } from 'voting-sdk/api/types';
 import { Notice } from '../../ui/Notice';
 import { withdrawalsQuery } from './service';
 
-/** An older gateway gives only the state. */
-export const isPending = ({ pending, state }: WithdrawalRequest): boolean => pending ?? state === 'asked';
+/** Whether a request may still change who can be elected. */
+export function isPending({ pending, state, contest, option }: WithdrawalRequest, all: WithdrawalRequest[]): boolean {
+  if (pending !== undefined) return pending;
+  // An older gateway gives only the states. An approval that was interrupted stays `agreed`.
+  const isOut = all.some((other) => other.state === 'left-out' && other.contest === contest && other.option === option);
+  return (state === 'asked' || state === 'agreed') && !isOut;
+}
 
 export function useWaitingWithdrawals(id: string): WithdrawalRequest[] {
   const { data } = useQuery(withdrawalsQuery(id));
-  return data?.requests.filter(isPending) ?? [];
+  return data?.requests.filter((request) => isPending(request, data.requests)) ?? [];
 }
 
 interface UnansweredProps {

@@ -52,7 +52,7 @@ const effectOf = ({ contests }: Election, contest: number, option: number): 'lea
 export function WithdrawalRequests({ election }: { election: Election }) {
   const { data } = useQuery(withdrawalsQuery(election.id));
   // An approval that was interrupted needs its button, even if the candidate is out already.
-  const waiting = data?.requests.filter((request) => isPending(request) || request.state === 'agreed') ?? [];
+  const waiting = data?.requests.filter((request) => isPending(request, data.requests) || request.state === 'agreed') ?? [];
   return waiting.map((request) => <PendingRequest key={request.number} election={election} request={request} />);
 }
 
