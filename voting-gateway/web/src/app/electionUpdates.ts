@@ -1,5 +1,5 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
-import { useEffect, useRef } from 'react';
+import { useEffect } from 'react';
 import { isDraft } from 'voting-sdk/api/phases';
 import type { Election } from 'voting-sdk/api/types';
 import type { LiveState } from '../live/react';
@@ -9,6 +9,9 @@ import { useLive } from './live';
 
 /** How often a ballot that is about to be cast asks for withdrawals and corrections while the live connection is down. */
 const POLL_MS = 10_000;
+
+/** The elections whose ballot in this tab has been without live updates, or has heard of a withdrawal that it then had to fetch. */
+export const possiblyOutdated = new Set<string>();
 
 export type CachedElection = Pick<Election, 'id' | 'phase' | 'closes_at' | 'withdrawals' | 'corrections'>;
 
@@ -41,9 +44,8 @@ export function useRefetchOnNewWording(election: CachedElection, isAboutToCast: 
   const { id } = election;
   const queries = useQueryClient();
   const { data, error, since, stale } = useRefetchWhen(election, hasNewWithdrawals);
-  const hasGap = useRef(false);
   // A first connection that is still being made is no gap: it begins with the current status.
-  if (stale || error || (data && since)) hasGap.current = true;
+  if (stale || error || (data && (since || hasNewWithdrawals(data, election)))) possiblyOutdated.add(id);
   useQuery({
     queryKey: ['recheck', id],
     async queryFn() {
@@ -51,7 +53,7 @@ export function useRefetchOnNewWording(election: CachedElection, isAboutToCast: 
       if (changesOf(now) > changesOf(election)) queries.setQueryData(['election', id], now);
       return null;
     },
-    enabled: isAboutToCast && hasGap.current,
+    enabled: isAboutToCast && possiblyOutdated.has(id),
     staleTime: 0,
     refetchInterval: stale && POLL_MS,
   });

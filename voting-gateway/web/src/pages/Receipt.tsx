@@ -7,6 +7,7 @@ import { hasFixedDates } from 'voting-sdk/api/dates';
 import { partnerOf } from 'voting-sdk/api/partner';
 import { isOver } from 'voting-sdk/api/phases';
 import { problemFrom } from 'voting-sdk/api/problem';
+import { possiblyOutdated } from '../app/electionUpdates';
 import { useLive } from '../app/live';
 import { canVote, electionQuery } from '../services/elections';
 import { fateQuery } from '../services/fate';
@@ -34,6 +35,7 @@ import { WayBack } from './shortLink';
 import { LeftOut } from './vote/LeftOut';
 import { readJournal } from './vote/station';
 import { Unsettled } from './vote/Unsettled';
+import { withQuestions } from './vote/withQuestions';
 
 const Confirmation = lazy(() => import('./partner/Confirmation'));
 
@@ -46,7 +48,7 @@ export default function Receipt() {
   const about = useTranslations('election');
   const casting = useTranslations('cast');
   const account = useAccount();
-  const { data, error, isLoading } = useQuery({
+  const { data, error, isLoading, isFetching, isFetchedAfterMount } = useQuery({
     ...electionQuery(id),
     // The voter must still hear of a withdrawal that came while their ballot was waiting for the network.
     refetchInterval: ({ state }) => state.error !== null && problemFrom(state.error).isTransient && RETRY_MS,
@@ -148,8 +150,10 @@ export default function Receipt() {
   const counts = isLast && verdict === 'recorded' && (fate.data ? fate.data === 'counts' : !fate.error && !isContradicted);
   // A ballot that had to wait for the network is sent as it was, even if somebody on it has withdrawn meanwhile.
   const withdrawals = election?.withdrawals ?? [];
-  const mayHaveMissedOne = !!election?.sealing && error !== null;
-  const isDone = counts && !onPaper && standing?.proxies_left === 0 && withdrawals.length === 0 && !mayHaveMissedOne;
+  // Only a ballot that may be out of date waits for the answer, so that the page does not shift for everybody else.
+  const awaitsNews = possiblyOutdated.has(id) && isFetching && !isFetchedAfterMount;
+  const mayHaveMissedWithdrawal = !!election?.sealing && (error !== null || awaitsNews);
+  const isDone = counts && !onPaper && standing?.proxies_left === 0 && withdrawals.length === 0 && !mayHaveMissedWithdrawal;
   // The gateway may be about to name a ballot that was cast on another device.
   if (receipt.data === null && !live.data && !live.error && !live.stale) return <Skeleton />;
   return (
@@ -166,7 +170,7 @@ export default function Receipt() {
               <p>{t('another')}</p>
             </Unsettled>
             {onPaper || <FateNotice fate={fate.data} />}
-            <LeftOut withdrawals={withdrawals} isCast />
+            <LeftOut withdrawals={withQuestions(withdrawals, election?.contests)} isCounted={counts} />
             {fate.error && <ProblemNotice error={fate.error} onRetry={() => void fate.refetch()} />}
             {election?.proxies && <Extra part="proxies" election={election} brief isAfterOwn />}
             {election?.phase === 'open' && (

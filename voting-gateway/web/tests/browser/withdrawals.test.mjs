@@ -9,6 +9,7 @@ import { addAdministrator, addPerson, button, call, heading, runVoting, startSes
 import { temporaryFolder } from './leftovers.mjs';
 import { PHONE, press, shows } from './meeting.mjs';
 import { officeAt } from './office.mjs';
+import { loadPackage } from './package.mjs';
 
 const CHAIR = { email: 'withdrawals-chair@example.org', password: 'correct horse battery staple' };
 const TELLER = { email: 'withdrawals-teller@example.org', password: 'correct horse battery staple' };
@@ -107,6 +108,125 @@ test('a secret ballot that has waited for the network is cast, and its receipt s
   await look(page, 'receipt');
   await shows(page.getByRole('alert'), 'If you chose Ada, that choice is not counted.');
   assert.equal(await page.getByText(DONE).count(), 0);
+});
+
+for (const isLive of [true, false]) {
+  test(`a receipt does not say that all is done while a withdrawal is on its way (live updates: ${isLive})`, async () => {
+    const { id, page } = await openBallot({ secrecy: 'secret' });
+    const news = (url) => url.pathname === `/elections/${id}`;
+    const signal = Promise.withResolvers();
+    if (!isLive) {
+      await page.routeWebSocket(/\/ws$/, (socket) => socket.close());
+      await page.reload();
+    }
+    await heading(page, 'Chair');
+    await page.route(news, (route) => signal.promise.then(() => route.continue()));
+    const asked = page.waitForRequest((request) => news(new URL(request.url())));
+    await toLastPage(page);
+    await askToWithdrawAda(id);
+    await agree(id);
+    await asked;
+    await press(page, 'Cast my vote');
+    await voted(page);
+    await look(page, `stalled-${isLive}`);
+    assert.equal(await page.getByText(DONE).count(), 0);
+    signal.resolve();
+    await shows(page.getByRole('alert'), 'If you chose Ada, that choice is not counted.');
+  });
+}
+
+test('a receipt that has missed nothing says at once that all is done', async () => {
+  const { id, page } = await openBallot({ secrecy: 'secret' });
+  await toLastPage(page);
+  await page.route(
+    (url) => url.pathname === `/elections/${id}`,
+    () => undefined,
+  );
+  await press(page, 'Cast my vote');
+  await shows(page, DONE);
+});
+
+test('a receipt names the question of a withdrawal, and does not say that a ballot counts once paper has replaced it', async () => {
+  const options = ['Ada', 'Bob', 'Cyd'].map((name) => ({ name }));
+  const contests = ['Chair', 'Treasurer'].map((title) => ({ title, method: 'plurality', options }));
+  const { id, page } = await openBallot({ candidates: undefined, contests, secrecy: 'open', paper: 'paper-wins' });
+  await press(page, 'Continue');
+  await heading(page, 'Treasurer');
+  await page.getByLabel('Ada', { exact: true }).check();
+  await toLastPage(page);
+  await press(page, 'Cast my vote');
+  await voted(page);
+  await askToWithdrawAda(id);
+  await agree(id);
+  await page.reload();
+  await shows(page, 'If you chose Ada (Chair), that choice is not counted. Any other choices still count.');
+  await look(page, 'two-questions');
+
+  await office.api('POST', `/elections/${id}/paper/mark`, { labels: [ROLL[0].email] });
+  await office.api('POST', `/elections/${id}/close`);
+  await office.api('POST', `/elections/${id}/paper/settle`, {});
+  await page.reload();
+  await shows(page, 'Can no longer be elected');
+  await look(page, 'replaced-by-paper');
+  assert.equal(await page.getByText('still count').count(), 0);
+});
+
+test('a phone in a meeting names the question of a withdrawal', async () => {
+  const { id } = await office.api('POST', '/meetings', { title: 'Club night' });
+  const chair = (path, body = {}) => office.api('POST', `/meetings/${id}${path}`, body);
+  await office.api('POST', `/elections/${id}/voters`, { voters: ROLL });
+  await chair('/open');
+  for (const { email } of ROLL) await chair('/check-in', { label: email });
+  const options = ['Ada', 'Bob', 'Cyd'].map((name) => ({ name }));
+  const contests = ['Chair', 'Treasurer'].map((title) => ({ title, method: 'plurality', options }));
+  const vote = await chair('/votes', { title: 'Board', contests, secret: false });
+  const page = await openPage(app.url, PHONE);
+  await page.goto((await office.links(id))[ROLL[0].email]);
+  for (const at of contests.keys()) await page.getByLabel('Ada', { exact: true }).nth(at).check();
+  await press(page, 'Cast my vote');
+  await shows(page, 'You have voted');
+  await askToWithdrawAda(vote.id);
+  await agree(vote.id);
+  await shows(page.getByRole('alert'), 'If you chose Ada (Chair), that choice is not counted.');
+  await look(page, 'meeting-phone');
+});
+
+test('a meeting’s vote that waits for the answer to a request does not hold up the next one', async () => {
+  const meetingKey = `${key}.meeting`;
+  const trustee = { name: 'Ann', key: JSON.parse(await voting('trustee', 'keygen', meetingKey, '--output', 'json')).public_key };
+  const trustees = { threshold: 1, min_ballots: 3, trustees: [trustee] };
+  const { id } = await office.api('POST', '/meetings', { title: 'Annual meeting', trustees });
+  const chair = (path, body = {}) => office.api('POST', `/meetings/${id}${path}`, body);
+  await office.api('POST', `/elections/${id}/voters`, { voters: ROLL });
+  await chair('/announce');
+  await voting('trustee', 'ceremony', id, '--key', meetingKey, '--yes');
+  await office.until(id, ({ sealing }) => sealing.ceremony === 'done');
+  await chair('/open');
+  const { Choice, Client } = await loadPackage();
+  const links = await office.links(id);
+  const members = await Promise.all(ROLL.slice(0, 3).map(({ email }) => new Client(app.url).asMember(app.url + links[email])));
+  for (const member of members) await member.checkIn();
+  const options = ['Ada', 'Bob', 'Cyd'].map((name) => ({ name }));
+  const votes = [];
+  for (const title of ['Secretary', 'Treasurer']) {
+    const vote = await chair('/votes', { contests: [{ title, method: 'plurality', options }], secret: true });
+    for (const member of members) await (await member.voter(vote.id)).cast([Choice.one('Bob')]);
+    await chair(`/votes/${vote.id}/close`);
+    votes.push(vote.id);
+  }
+  const [held, next] = votes;
+  await askToWithdrawAda(held);
+
+  const page = await openPage(app.url, PHONE);
+  await page.goto(`/app/trustee/${id}`);
+  await page.getByLabel('Your key file', { exact: true }).setInputFiles(meetingKey);
+  await press(page, 'Use my key for this meeting');
+  await office.until(next, ({ phase }) => phase !== 'closed');
+  await shows(page, WAITING);
+  await look(page, 'meeting-trustee');
+  assert.equal((await office.api('GET', `/elections/${held}`)).phase, 'closed');
+  await agree(held);
+  await page.getByText('2 secret votes have been counted.').waitFor({ timeout: 60_000 });
 });
 
 test('a correction is shown although no script loads', async () => {

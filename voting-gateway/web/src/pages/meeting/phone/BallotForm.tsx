@@ -14,6 +14,7 @@ import { ContestField } from '../../vote/ContestField';
 import { corrected } from '../../vote/corrected';
 import { LeftOut } from '../../vote/LeftOut';
 import { draw } from '../../vote/optionOrder';
+import { withQuestions } from '../../vote/withQuestions';
 import { needsSubtitles } from '../titles';
 import {
   asks,
@@ -148,7 +149,7 @@ export function BallotForm({ election: original, mandates, optional, drafts, isB
         })}
         {isUnseen ? (
           <>
-            <LeftOut withdrawals={election.withdrawals} />
+            <LeftOut withdrawals={withQuestions(election.withdrawals, contests)} />
             <div>
               <Button onClick={acceptChanges}>{voting('continue')}</Button>
             </div>

@@ -6,8 +6,10 @@ import { type Mandate, type Standing, underMandate } from 'voting-sdk/meeting/st
 import { contentOf, type FilledBallot, isSettled } from 'voting-sdk/vote/castings';
 import { isDue } from '../../../services/elections';
 import { Button } from '../../../ui/Button';
+import { useTranslated } from '../../elections/useTranslated';
 import { LeftOut } from '../../vote/LeftOut';
 import { useCastings } from '../../vote/useCastings';
+import { withQuestions } from '../../vote/withQuestions';
 import type { Marked } from './answers';
 import { BallotForm } from './BallotForm';
 import { isLost, type Loss } from './losses';
@@ -48,6 +50,9 @@ export function Ballots({ seat, standing, vote, election, mandates, losses, isBy
   const asked = mandates.filter((mandate) => left.includes(mandate) || (isChanging && renewable.includes(mandate)));
   // After a reload, only the mandates tell that the member has voted.
   const isDone = asked.length === 0 && (mandates.length > 0 || castings.some(({ state }) => state.at === 'recorded'));
+  const paper = mandates.find((mandate) => mandate.for === undefined)?.standing?.paper;
+  const paperCounts = paper !== undefined && paper !== 'set-aside';
+  const contests = useTranslated(election)?.contests;
 
   // The button that had the focus is gone.
   useEffect(() => {
@@ -67,7 +72,9 @@ export function Ballots({ seat, standing, vote, election, mandates, losses, isBy
         <Recorded seat={seat} vote={vote} rules={election} mandates={mandates} left={left} losses={losses} withOwn={withOwn} />
       </div>
       {/* A ballot that had to wait for the network was sent as it was, even if somebody on it had withdrawn meanwhile. */}
-      {withOwn && election && isDone && <LeftOut withdrawals={election.withdrawals} isCast />}
+      {withOwn && election && isDone && (
+        <LeftOut withdrawals={withQuestions(election.withdrawals, contests)} isCounted={!paperCounts} />
+      )}
       {/* It stays mounted, so that the choices are still there if the ballot cannot be sent. */}
       {election && asked.length > 0 && (
         <div hidden={isCasting}>

@@ -9,7 +9,7 @@ vi.mock('./Recorded', () => ({ Recorded: () => null }));
 vi.mock('../../elections/Secrecy', () => ({ mayExpose: () => false, Secrecy: () => null }));
 vi.mock('voting-sdk/meeting/standing', async (original) => ({
   ...(await original<object>()),
-  mandatesIn: () => [{ proxy: 0, contests: [true], standing: { status } }],
+  mandatesIn: () => [{ proxy: 0, contests: [true], standing: { status, paper } }],
 }));
 
 const contest = {
@@ -25,6 +25,7 @@ const contest = {
 const election = { id: 'v', title: 'Chair', description: '', contests: [contest], withdrawals: [] };
 let sent: object[] = [];
 let status = 'can-vote';
+let paper: string | undefined;
 const castings = { current: () => sent, subscribe: () => () => undefined, cast: vi.fn() };
 const member = { id: 'm', booth: { accountId: 'a' }, election: async () => election };
 const context = { seat: { member, castings, drafts: new Map() }, meeting: { id: 'm', votes: [] }, standing: { votes: [] } };
@@ -33,6 +34,7 @@ afterEach(() => {
   contest.max = 1;
   sent = [];
   status = 'can-vote';
+  paper = undefined;
   castings.cast.mockClear();
   context.seat.drafts.clear();
 });
@@ -104,4 +106,13 @@ it('tells a member whose ballot is recorded of a withdrawal', async () => {
   fireEvent.click(await screen.findByText('Withdraw'));
   expect((await screen.findByRole('alert')).textContent).toMatch(/Bob.*Can no longer be elected: “Has moved”/);
   screen.getByText(/If you chose Bob, that choice is not counted/);
+});
+
+it('does not tell a member who has voted on paper that the choices on their phone count', async () => {
+  status = 'voted';
+  paper = 'replaces-online';
+  sent = [{ id: 'c', slot: { vote: 'v', proxy: 0 }, state: { at: 'recorded', receipt: {} } }];
+  await show(<Phone />, ['phone']);
+  fireEvent.click(await screen.findByText('Withdraw'));
+  expect((await screen.findByRole('alert')).textContent).toBe('BobCan no longer be elected: “Has moved”');
 });
