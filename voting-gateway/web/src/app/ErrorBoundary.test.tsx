@@ -67,7 +67,7 @@ it('does not reload while the gateway answers but scripts do not load', async ()
   expect(reload).not.toHaveBeenCalled();
 });
 
-it('takes a script that an upgrade has removed for a reason to reload', async () => {
+it('treats a script that an upgrade has removed as a reason to reload', async () => {
   answer.mockImplementation(async (url) => new Response(null, { status: url.endsWith('/version') ? 200 : 404 }));
   expect(await isGatewayUp()).toBe(true);
 });
