@@ -271,7 +271,14 @@ fn check_sentences(record: &str, text: &str, decisions: &[&Decided]) -> Checked 
 /// States a decision as mail and minutes should.
 pub(crate) fn sentence(decided: &Decided) -> String {
     let Stated { by, is_carried, hands, .. } = Stated::by_model(decided);
-    let elected = match decided.elected.as_slice() {
+    let mut names = decided.elected.clone();
+    // A vote can be changed once its decision is taken back, so its seats are no longer named.
+    if decided.stands {
+        for (name, seat) in names.iter_mut().zip(&decided.seats) {
+            *name = format!("{name} ({seat})");
+        }
+    }
+    let elected = match names.as_slice() {
         [others @ .., last] if !others.is_empty() => format!("{} and {last}", others.join(", ")),
         one_or_none => one_or_none.concat(),
     };

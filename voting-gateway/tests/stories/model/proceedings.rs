@@ -42,6 +42,8 @@ pub(crate) struct Decided {
     pub(crate) declaration: Declaration,
     /// Those whom the chair has named, as they were spelt by then.
     pub(crate) elected: Vec<String>,
+    /// The name of each one's seat, if the seats have names and the decision takes the place of a ballot.
+    pub(crate) seats: Vec<Name>,
     /// Those, with the winners of the tied ballot.
     pub(super) seated: Vec<Name>,
     /// Whether it has not been taken back.
@@ -113,6 +115,7 @@ impl Model<'_> {
         let Choice { named, seated } = self.choice(matter, declaration);
         let mut title = self.story.title_of(matter);
         let mut round = None;
+        let mut seats = Vec::new();
         match matter {
             Matter::Floor => self.proceedings.notice.agenda.push(matter),
             Matter::Topic => {}
@@ -120,6 +123,10 @@ impl Model<'_> {
                 let vote = &self.votes[item];
                 title = vote.rules.questions[0].title;
                 round = vote.is_counted().then_some(vote.round);
+                let own = &vote.rules.questions[0].own;
+                if own.has_named_seats && round.is_none() {
+                    seats = (0..named.len()).map(|place| own.seat_name(place)).collect();
+                }
                 if vote.phase == Phase::Early {
                     self.overtake(item);
                     (self.votes[item].phase, self.votes[item].is_superseded) = (Phase::Waiting, true);
@@ -128,7 +135,7 @@ impl Model<'_> {
             }
         }
         let elected = named.into_iter().map(|name| self.spelling(title, name)).collect();
-        self.proceedings.decisions.push(Decided { matter, title, round, declaration, elected, seated, stands: true });
+        self.proceedings.decisions.push(Decided { matter, title, round, declaration, elected, seats, seated, stands: true });
     }
 
     /// Whether an item cannot be put with the vote that it was set up with.

@@ -94,6 +94,11 @@ pub(crate) enum TieChain {
 }
 
 impl OwnRules {
+    /// Returns the name of the seat for the winner in this place, if the seats have names.
+    pub(crate) fn seat_name(&self, place: usize) -> Name {
+        if place == 0 && self.sitting.is_empty() { FIRST_SEAT } else { OTHER_SEATS }
+    }
+
     pub(crate) fn are_none(&self) -> bool {
         *self == Self::default()
     }

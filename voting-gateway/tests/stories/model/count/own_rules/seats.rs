@@ -8,7 +8,7 @@ use voting_count::findings::{BrokenTie, Findings, Seated};
 use voting_count::{Count, CountMethodId, Rules, TiePurpose};
 
 use super::{Effects, Filled, Race, owned};
-use crate::story::own_rules::{DEFAULT, FIRST_SEAT, OTHER_SEATS, OwnRules, is_from_the_south};
+use crate::story::own_rules::{DEFAULT, OwnRules, is_from_the_south};
 use crate::story::{Name, Question, REOPEN};
 
 /// What the method alone says.
@@ -99,10 +99,8 @@ impl Race<'_> {
             _ if self.may_reopen => _ = seats.insert(REOPEN, *reopened),
             _ => passed_over.push(REOPEN),
         }
-        let with_seat = |(place, name): (usize, Name)| {
-            let seat = if place == 0 && own.sitting.is_empty() { FIRST_SEAT } else { OTHER_SEATS };
-            (name.to_owned(), own.has_named_seats.then(|| seat.to_owned()))
-        };
+        let with_seat =
+            |(place, name): (usize, Name)| (name.to_owned(), own.has_named_seats.then(|| own.seat_name(place).to_owned()));
         let seated = seated.into_iter().enumerate().map(with_seat).collect();
         (seats, Some(Effects { seated, substitutes, passed_over: owned(passed_over) }))
     }
