@@ -309,8 +309,6 @@ impl released::NewContest {
 impl From<&ContestModel> for NewContest {
     fn from(contest: &ContestModel) -> Self {
         let named = |known: &AudienceModel| NewAudience { name: Some(known.name.clone()), ..NewAudience::default() };
-        // An older contest may have a quorum "of weight" that has always counted heads, like its ballots.
-        let counts_heads = contest.by_head == Some(true) && contest.thresholds.quorum_percent > 0;
         Self {
             title: contest.title.clone(),
             method: contest.method,
@@ -321,7 +319,7 @@ impl From<&ContestModel> for NewContest {
             max_score: Some(contest.max_score),
             majority: Some(contest.thresholds.majority),
             quorum_percent: Some(contest.thresholds.quorum_percent),
-            quorum_of: Some(if counts_heads { QuorumBase::Voters } else { contest.thresholds.quorum_of }),
+            quorum_of: Some(contest.thresholds.quorum_of),
             ties: Some(contest.thresholds.ties),
             order: Some(contest.order),
             unranked: contest.unranked,

@@ -292,8 +292,8 @@ it('does not make a poll of an election whose quorum by weight was removed', () 
   expect(contestOf({ ...question, isPoll: true }).quorum_of).toBe('weight');
 });
 
-it('saves the plain quorum of a count by head as it shows it', () => {
+it('keeps a quorum of weight in a count by head', () => {
   const question: QuestionDraft = { ...(draft().questions[0] as QuestionDraft), quorum: 70, quorumOf: 'weight' };
   expect(contestOf(question).quorum_of).toBe('weight');
-  expect(contestOf({ ...question, isByHead: true }).quorum_of).toBe('voters');
+  expect(contestOf({ ...question, isByHead: true }).quorum_of).toBe('weight');
 });

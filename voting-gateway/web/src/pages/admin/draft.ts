@@ -313,8 +313,7 @@ export function contestOf(question: QuestionDraft): Omit<ContestRequest & Contes
   const options = optionsOf(question).map(({ name, description, withdrawn }) => ({ name: name.trim(), description: description.trim(), withdrawn }));
   const required = majorityToApi(takes.thresholds ? question : { ...question, majority: 'most-votes' });
   const quorum = question.quorum ?? 0;
-  // In a count by head, the editor shows a plain quorum as one of voters.
-  const keepsBase = quorum > 0 ? !question.isByHead : takes.thresholds && question.isPoll;
+  const keepsBase = quorum > 0 || (takes.thresholds && question.isPoll);
   const quorumOf = keepsBase ? question.quorumOf : 'voters';
   // Steps for ties, if the method can use any, take the place of the question's rule.
   const hasSteps = documentOf(question, [])?.ties !== undefined;

@@ -250,11 +250,12 @@ it('keeps the mark of a quick vote until another kind is chosen', async () => {
   expect(requestOf(asKind(current, 'seats', [])).quorum_of).toBe('voters');
 });
 
-it('says that a plain quorum counts voters in a count by head, and writes one by weight into the document', async () => {
+it('keeps a plain quorum of weight in a count by head, and writes a chosen one into the document', async () => {
   await show({ isByHead: true, quorum: 50, quorumOf: 'weight' });
-  expect(sentences()).toContain('For a quorum, at least 50% of the voters must take part.');
-  expect(allWritten(current).rules.conditions).toEqual([{ measure: 'turnout', needs: 'at least 50%' }]);
+  expect(sentences()).not.toContain('For a quorum, at least 50% of the voters must take part.');
+  expect(allWritten(current).rules.conditions).toEqual([{ measure: 'turnout', needs: 'at least 50%', by: 'weight' }]);
   await pressNamed('Change Quorum');
+  await set('The quorum counts', 'voters');
   await set('The quorum counts', 'weight');
   await sends({ conditions: [{ measure: 'turnout', needs: 'at least 50%', by: 'weight' }] });
   expect(requestOf(current).quorum_percent).toBe(0);

@@ -40,11 +40,15 @@ export function withCondition({ conditions = [] }: RulesDraft, kind: ConditionKi
 /** A count by head states the unit of its quorum. Without one, it looks like a quorum of weight that an older program has saved. */
 export function withQuorumUnits(rules: RulesDraft): RulesDraft {
   if (!rules.conditions) return rules;
-  const withUnit = (condition: Condition): Condition => (isQuorum(condition) ? { ...condition, by: condition.by ?? 'heads' } : condition);
+  const withUnit = (condition: Condition): Condition =>
+    isQuorum(condition) ? { ...condition, by: condition.by ?? 'heads' } : condition;
   return { ...rules, conditions: rules.conditions.map(withUnit) };
 }
 
-export const countedByHead = ({ rules }: QuestionDraft): Partial<QuestionDraft> => ({ isByHead: true, rules: withQuorumUnits(rules) });
+export const countedByHead = ({ rules }: QuestionDraft): Partial<QuestionDraft> => ({
+  isByHead: true,
+  rules: withQuorumUnits(rules),
+});
 
 /** Removes a limit, and everybody's label for it unless another rule needs that. Other reserved seats need only their own ticks. */
 export function withoutLimit({ method, rules: before, options }: QuestionDraft, at: number): Partial<QuestionDraft> {

@@ -35,13 +35,13 @@ export interface Quorum {
   by: Condition['by'];
 }
 
-export function plainQuorumOf({ quorum, quorumOf, isByHead }: QuestionDraft): Quorum {
+export function plainQuorumOf({ quorum, quorumOf }: QuestionDraft): Quorum {
   return {
     comparison: 'at least',
     figure: quorum ? `${quorum}%` : '',
     measure: 'turnout',
-    // Without a quorum, the base only marks a poll. In a count by head, every weight is one.
-    by: quorum && quorumOf === 'weight' && !isByHead ? 'weight' : undefined,
+    // Without a quorum, the base only marks a poll.
+    by: quorum && quorumOf === 'weight' ? 'weight' : undefined,
   };
 }
 
