@@ -75,6 +75,28 @@ fn gateways_on_redis_cluster_share_the_list() {
 }
 
 #[test]
+fn the_next_holder_of_a_number_gets_neither_the_link_nor_the_data_of_the_last() {
+    let server = Server::start("");
+    let admin = server.administrator("secretary@example.org");
+    admin
+        .with_stdin("Member no;Name;Email\n1;Gus Poe;gus@example.org\n2;Ben Ott;ben@example.org\n", &["members", "import", "-"])
+        .exits(0);
+    admin.line("elections create --title Board --open --candidate Ada --candidate Bob").exits(0);
+    admin.line("voters fill Board --members").exits(0);
+    admin.line("elections announce Board").exits(0);
+    let link = || admin.json(&["members", "code", "1", "--election", "Board"])["link"].take();
+    let of_gus = link();
+
+    let edit = ["members", "edit", "1", "--name", "Zoe Yu", "--email", "zoe@example.org"];
+    admin.run(&edit).exits(0).says("still has the old name and address");
+    let exported = admin.json(&["members", "export", "1"]).to_string();
+    assert!(exported.contains("Zoe Yu") && !exported.contains("gus@example.org"), "{exported}");
+    admin.line("members card 1").exits(0).says("The member list has another name: Zoe Yu");
+    admin.line("members edit 1 --update-rolls").exits(0).says("their link was replaced");
+    assert_ne!(link(), of_gus);
+}
+
+#[test]
 fn a_changed_address_is_pointed_out_and_a_new_link_is_offered() {
     let server = Server::start("");
     let admin = server.administrator("secretary@example.org");

@@ -318,8 +318,10 @@ fn standing(voter: &CardVoter) -> Vec<String> {
     lines.extend(
         voter.link_also_at.iter().map(|address| format!("Their link was also mailed to {address}, and still works there.")),
     );
-    lines
-        .extend(voter.outdated.iter().map(|fact| format!("The member list has another address: {}", fact.new.replace('\n', ", "))));
+    for fact in &voter.outdated {
+        let what = if fact.fact == "name" { "name" } else { "address" };
+        lines.push(format!("The member list has another {what}: {}", fact.new.replace('\n', ", ")));
+    }
     lines
 }
 

@@ -139,15 +139,20 @@ pub(super) async fn edit(args: EditArgs, members: &Members, context: &Context) -
             let election = managed(&context.client()?, &roll.election).await?;
             let before = link_advice::entry(&election, &roll.label).await;
             members.update_roll(&roll).await?;
-            out.note(format!("`{}` has the new address now.", roll.title));
+            out.note(format!("`{}` has the new {} now.", roll.title, what_differs(&roll)));
             link_advice::after_correction(&election, before.as_ref(), out).await;
         }
     }
     for roll in &saved.outdated_rolls {
         let (title, label) = (&roll.title, &saved.member.label);
-        out.warn(format!("`{title}` still has the old address. To update it: voting members edit {label} --update-rolls"));
+        let what = what_differs(roll);
+        out.warn(format!("`{title}` still has the old {what}. To update it: voting members edit {label} --update-rolls"));
     }
     print(&saved, out)
+}
+
+fn what_differs(roll: &OutdatedRoll) -> &'static str {
+    if roll.facts.iter().any(|fact| fact.fact == "name") { "name and address" } else { "address" }
 }
 
 /// Returns the current rolls that have another address for a member than the list has.

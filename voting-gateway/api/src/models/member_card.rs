@@ -71,7 +71,7 @@ complete! {
         /// Why mail does not reach them.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub undeliverable: Option<String>,
-        /// The addresses that the member list has otherwise: `email`, `postal` or both.
+        /// The addresses that the member list has otherwise: `email`, `postal` or both. With `name` too if the roll seems to have somebody else.
         pub outdated: Vec<FactCorrection>,
         /// How their link can get to them.
         #[serde(deserialize_with = "invalid_as_default")]

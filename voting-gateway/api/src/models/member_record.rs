@@ -155,7 +155,7 @@ complete! {
         pub title: String,
         /// The member's label on that roll.
         pub label: String,
-        /// The addresses that differ: `email`, `postal` or both.
+        /// The addresses that differ: `email`, `postal` or both. With `name` too if the roll seems to have somebody else.
         pub facts: Vec<FactCorrection>,
     }
 }

@@ -55,10 +55,10 @@ impl Members {
         }
     }
 
-    /// Gives a roll the new address of a member who has been saved. Their link stays the same.
+    /// Gives a roll the new address of a member who has been saved. Their link stays the same, unless the roll had somebody else's name.
     pub async fn update_roll(&self, roll: &OutdatedRoll) -> Result<()> {
         let new = |name: &str| roll.facts.iter().find(|fact| fact.fact == name).map(|fact| fact.new.clone());
-        let facts = VoterFacts { email: new("email"), postal: new("postal"), ..VoterFacts::default() };
+        let facts = VoterFacts { name: new("name"), email: new("email"), postal: new("postal"), ..VoterFacts::default() };
         let path = format!("/elections/{}/voters/{}", segment(&roll.election), segment(&roll.label));
         self.client.put::<VoterItem>(&path, &facts).await.map(drop)
     }

@@ -11,6 +11,7 @@ pub mod fuzz;
 pub mod issue;
 pub mod list;
 pub mod search;
+pub mod similar_names;
 mod voters;
 
 pub use voters::{List, ListedVoter, MAX_POSTAL_BYTES};

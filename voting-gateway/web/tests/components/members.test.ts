@@ -112,6 +112,15 @@ it('adds a missing member to the list, and asks to add them to the election', as
   await sees('This file undoes what was changed here for 1 member');
 });
 
+it('names the next holder of a number before the election takes their address', async () => {
+  await api('PUT', '/members/1', { name: 'Zoe Yu', email: 'zoe@members.example' });
+  await visit('/app/members/1');
+  await sees('The member list has another name too: Zoe Yu.', await part());
+  await press('Use the new address', await part());
+  await sees('Emails go to zoe@members.example.', await part());
+  await gone(() => allByText('The member list has another name too: Zoe Yu. With the new address, this entry takes that name.'));
+});
+
 it('offers a changed address to the election, and keeps what somebody else changed meanwhile', async () => {
   await visit('/app/members/1');
   await press('Edit');

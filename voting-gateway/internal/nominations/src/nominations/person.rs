@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use voting_gateway_lists::search::plain_spelling;
+use voting_gateway_lists::similar_names::may_be_corrected;
 use voting_gateway_rolls::roll::{Fingerprint, Voter};
 
 /// Somebody as the roll described them at one moment.
@@ -23,10 +23,8 @@ pub struct DataSubject {
     labels: BTreeSet<String>,
     /// Their entries in the member list and on a roll. Without any, the labels alone decide.
     entries: Vec<Voter>,
-    /// Whether their email address is enough, under any name.
-    goes_by_email: bool,
-    /// Whether a similar name is enough, at any address.
-    goes_by_name: bool,
+    /// Whether their email address under any name, or a similar name at any address, is enough.
+    includes_doubtful: bool,
 }
 
 impl<'a> Person<'a> {
@@ -45,7 +43,12 @@ impl<'a> Person<'a> {
         !is_somebody_else && may_be_corrected(self.name, later.name)
     }
 
-    fn has_email_of(self, other: Person<'_>) -> bool {
+    /// Whether anything but the label suggests one person.
+    fn may_be(self, other: Person<'_>) -> bool {
+        self.has_email_of(other) || may_be_corrected(self.name, other.name)
+    }
+
+    pub(super) fn has_email_of(self, other: Person<'_>) -> bool {
         self.fingerprint.zip(other.fingerprint).is_some_and(|(own, other)| own.has_email_of(other))
     }
 }
@@ -60,14 +63,13 @@ impl DataSubject {
                 entries.push(on_roll.clone());
             }
         }
-        Self { labels, entries, goes_by_email: false, goes_by_name: false }
+        Self { labels, entries, includes_doubtful: false }
     }
 
     /// An export must show nothing of somebody else, but an erasure must leave nothing of the member, so it covers doubtful cases too.
-    /// A similar name is enough only once the nominations `are_over`, when the loss of a relative's support changes nothing.
     #[must_use]
-    pub fn for_erasure(self, are_over: bool) -> Self {
-        Self { goes_by_email: true, goes_by_name: are_over, ..self }
+    pub fn for_erasure(self) -> Self {
+        Self { includes_doubtful: true, ..self }
     }
 
     pub(super) fn is(&self, person: Person<'_>) -> bool {
@@ -78,33 +80,8 @@ impl DataSubject {
     }
 
     fn fits(&self, person: Person<'_>, entry: Person<'_>) -> bool {
-        person.resembles(entry)
-            || (self.goes_by_email && person.has_email_of(entry))
-            || (self.goes_by_name && may_be_corrected(person.name, entry.name))
+        if self.includes_doubtful { person.may_be(entry) } else { person.resembles(entry) }
     }
-}
-
-/// Whether one name may be a correction of the other: it adds or reorders words, spells out initials, or changes one letter a word.
-fn may_be_corrected(one: &str, other: &str) -> bool {
-    if one == other {
-        return true;
-    }
-    let one = plain_spelling(one);
-    let other = plain_spelling(other);
-    has_words_of(&one, &other) || has_words_of(&other, &one)
-}
-
-fn has_words_of(name: &str, other: &str) -> bool {
-    words(other).all(|wanted| words(name).any(|word| may_stand_for(wanted, word)))
-}
-
-fn may_stand_for(written: &str, word: &str) -> bool {
-    let is_initial = written.chars().count() == 1 && word.starts_with(written);
-    is_initial || strsim::osa_distance(written, word) <= 1
-}
-
-fn words(name: &str) -> impl Iterator<Item = &str> {
-    name.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty())
 }
 
 #[cfg(test)]
@@ -160,12 +137,12 @@ mod tests {
     fn an_erasure_covers_doubtful_entries_that_an_export_leaves_out() {
         let earlier = entry("Ada Lee", Some("ada@example.org"));
         for (name, email, covered) in [
-            ("Ada Smith", "ada@example.org", [false, true, true]),
-            ("Ada M. Lee", "home@example.net", [false, false, true]),
-            ("Tom Ott", "tom@example.org", [false, false, false]),
+            ("Ada Smith", "ada@example.org", [false, true]),
+            ("Ada M. Lee", "home@example.net", [false, true]),
+            ("Tom Ott", "tom@example.org", [false, false]),
         ] {
             let export = DataSubject::new(BTreeSet::from([earlier.label.clone()]), Some(&entry(name, Some(email))), Some(&earlier));
-            let subjects = [export.clone(), export.clone().for_erasure(false), export.for_erasure(true)];
+            let subjects = [export.clone(), export.for_erasure()];
             assert_eq!(subjects.map(|subject| subject.is(Person::of(&earlier))), covered, "{name}");
         }
     }

@@ -11,7 +11,7 @@ use voting_gateway_base::kept_responses::forget_responses;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_mail::template::Kind;
 use voting_gateway_mailings::mail::queue::Delivery;
-use voting_gateway_nominations::nominations::{DataSubject, is_over, storage as nominations};
+use voting_gateway_nominations::nominations::{DataSubject, storage as nominations};
 use voting_gateway_rolls::roll::{Voter, typed_label};
 
 use super::service::Erasures;
@@ -38,7 +38,11 @@ impl Erasures {
         let member = self.members.find(&label).await?.map(|(member, _)| member);
         let known = self.members.known(&label).await?;
         let labels = known.as_ref().map_or_else(|| BTreeSet::from([label]), |known| known.labels.iter().cloned().collect());
-        let listings = self.listings(&labels).await?;
+        let mut listings = self.listings(&labels).await?;
+        // A roll may have the number's earlier holder, or a later one.
+        if let Some(known) = &known {
+            listings.retain(|listing| !listing.voter.is_stranger_to(&known.voter));
+        }
         let newest = listings.last().map(|listing| &listing.voter);
         let mut parts = Vec::new();
         for (election, on_roll) in self.entries_in_calls(&labels).await? {
@@ -80,7 +84,7 @@ impl Erasures {
         let store = self.store.as_ref();
         for (election, on_roll) in self.entries_in_calls(labels).await? {
             if !matches!(storage::stage(store, election.id()).await?, Stage::Held(_)) {
-                let subject = DataSubject::new(labels.clone(), Some(member), on_roll.as_ref()).for_erasure(is_over(&election));
+                let subject = DataSubject::new(labels.clone(), Some(member), on_roll.as_ref()).for_erasure();
                 nominations::erase_member(store, election.id(), &subject).await?;
             }
         }

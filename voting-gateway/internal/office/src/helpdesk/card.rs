@@ -13,7 +13,7 @@ use voting_gateway_lists::columns::display_address;
 use voting_gateway_rolls::members::Known;
 use voting_gateway_rolls::roll::{Voter, check_changeable, check_extendable, typed_label};
 
-use super::service::{Helpdesk, Runs, outdated};
+use super::service::{Helpdesk, Runs, add_other_name, outdated};
 
 impl Helpdesk {
     /// Returns the card of the person with this number or address, for all current elections that the caller runs.
@@ -145,6 +145,7 @@ impl Helpdesk {
             entry.outdated = outdated(&voter, &member.record);
             // A roll from another file may know more than the list does.
             entry.outdated.retain(|fact| !fact.new.is_empty());
+            add_other_name(&mut entry.outdated, &voter, &member.voter);
         }
         Ok(entry)
     }

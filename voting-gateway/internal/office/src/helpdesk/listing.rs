@@ -11,7 +11,7 @@ use voting_gateway_rolls::members::{Known, MemberEdit, Saved};
 use voting_gateway_rolls::proposals::Request;
 use voting_gateway_rolls::roll::{LateVoters, List, check_changeable, typed_label};
 
-use super::service::{Helpdesk, Runs, name_of, outdated};
+use super::service::{Helpdesk, Runs, add_other_name, name_of, outdated};
 
 impl Helpdesk {
     /// Adds a member to the list or replaces their entry, and finds the caller's current rolls that have their old address.
@@ -47,6 +47,7 @@ impl Helpdesk {
         let chosen = outdated(&voter, &before.record);
         let mut facts = outdated(&voter, &after.record);
         facts.retain(|fact| chosen.iter().all(|other| other.fact != fact.fact));
+        add_other_name(&mut facts, &voter, &after.voter);
         if facts.is_empty() {
             return Ok(None);
         }

@@ -83,6 +83,14 @@ pub(super) fn outdated(voter: &Voter, member: &MemberRecord) -> Vec<FactCorrecti
     differing.map(fact).collect()
 }
 
+/// Adds the member's name to their new addresses, if the roll has somebody else's. With the address alone, the member would get that
+/// person's link.
+pub(super) fn add_other_name(facts: &mut Vec<FactCorrection>, voter: &Voter, member: &Voter) {
+    if !facts.is_empty() && voter.is_stranger_to(member) {
+        facts.push(FactCorrection { fact: "name".to_owned(), old: voter.name.clone(), new: member.name.clone() });
+    }
+}
+
 /// Returns what a history calls an organiser.
 pub(super) fn name_of(account: &Account) -> &str {
     if account.name.is_empty() { &account.email } else { &account.name }

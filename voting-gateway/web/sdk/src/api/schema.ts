@@ -6776,7 +6776,7 @@ export interface components {
             link_use?: components["schemas"]["LinkUse"];
             /** @description Their name on this roll. */
             name: string;
-            /** @description The addresses that the member list has otherwise: `email`, `postal` or both. */
+            /** @description The addresses that the member list has otherwise: `email`, `postal` or both. With `name` too if the roll seems to have somebody else. */
             outdated: components["schemas"]["FactCorrection"][];
             /** @description The address that this election's letter goes to, with line breaks. */
             postal?: string;
@@ -13332,7 +13332,7 @@ export interface components {
         OutdatedRoll: {
             /** @description The id of the election or meeting. */
             election: string;
-            /** @description The addresses that differ: `email`, `postal` or both. */
+            /** @description The addresses that differ: `email`, `postal` or both. With `name` too if the roll seems to have somebody else. */
             facts: components["schemas"]["FactCorrection"][];
             /** @description The member's label on that roll. */
             label: string;

@@ -123,14 +123,14 @@ impl Club {
         json!(view::list(&self.book, &self.holder(number), on(2).now))
     }
 
-    /// Returns the size of somebody's export for each nomination, and what their erasure would leave of those that it changes.
+    /// Returns the size of somebody's export for each nomination, and what is left of those that lose their certain entries.
     fn data_of(&self, place: usize) -> (Vec<usize>, Vec<Value>) {
         let voter = &self.people[place];
         let on_roll = self.holders.iter().map(|place| &self.people[*place]).find(|holder| holder.label == voter.label);
         let subject = DataSubject::new(BTreeSet::from([voter.label.clone()]), Some(voter), on_roll);
         let exported = self.book.nominations.iter().map(|known| self.book.entries_about(known, &subject).len()).collect();
         let mut left = Vec::new();
-        for changed in self.book.without(&subject.for_erasure(false)).unwrap() {
+        for changed in self.book.without(&subject).unwrap() {
             let names: Vec<&str> = changed.people().map(|person| person.name).collect();
             left.push(json!([changed.number, names]));
         }

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 use voting_core::ids::Digest;
 use voting_gateway_base::secrets::random_bytes;
 use voting_gateway_lists::search::plain_spelling;
+use voting_gateway_lists::similar_names::may_be_corrected;
 
 use super::{Voter, is_default};
 
@@ -179,6 +180,12 @@ impl Voter {
     /// Returns `None` if the entry has neither a name nor an address.
     pub fn fingerprint(&self) -> Option<Fingerprint> {
         Some(Fingerprint { details: self.details()?, has_email: self.mail_address().is_some() })
+    }
+
+    /// Whether another entry with this label has neither the same email address nor a similar name.
+    pub fn is_stranger_to(&self, other: &Self) -> bool {
+        let has_same_email = self.fingerprint().zip(other.fingerprint()).is_some_and(|(own, other)| own.has_email_of(other));
+        !has_same_email && !may_be_corrected(&self.name, &other.name)
     }
 
     pub(in crate::roll) fn details(&self) -> Option<Details> {

@@ -55,7 +55,11 @@ function Outdated({ election, voter: { label, outdated }, onMoved }: Omit<Standi
   return (
     <Notice>
       {outdated.map(({ fact, new: now }) => (
-        <p key={fact}>{t(fact === 'email' ? 'email' : 'postal', { address: now.replaceAll('\n', ', ') })}</p>
+        <p key={fact}>
+          {fact === 'name'
+            ? t('name', { name: now })
+            : t(fact === 'email' ? 'email' : 'postal', { address: now.replaceAll('\n', ', ') })}
+        </p>
       ))}
       <div>
         <Button busy={updating.isPending} onClick={() => updating.mutate()}>
