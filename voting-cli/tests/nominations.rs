@@ -68,6 +68,8 @@ fn a_chair_is_warned_of_a_nominee_who_has_left_the_roll_since_the_close() {
     let decide = ["meetings", "decide", "Spring", "Chair", "--by", "hands", "--elected", "Ann Lee"];
     typed(&secretary, &decide, &[("[y/N] ", "n\n")]).exits(2).says(WARNING).says("nothing was recorded");
     secretary.line("meetings open-vote Spring Chair").exits(0).on_stderr(WARNING);
+    secretary.line("meetings cancel-vote Spring Chair --reason Wifi --yes").exits(0);
+    secretary.run(&decide).exits(0).on_stderr(WARNING);
 }
 
 #[test]
@@ -142,6 +144,11 @@ fn an_announced_meeting_publishes_no_reserved_seat_without_the_nominees_consent(
     chair.line("nominations close Spring --early --yes").exits(0);
     ask(swapped, "Bo Lind", "--replace Seats").exits(3).on_stderr(REFUSED);
     ask(swapped, "Bo Lindh", "--replace Seats").exits(3).on_stderr("Bo Lindh (gender=woman)");
+    let renamed = chair.write("renamed.csv", "name,gender\nAnn Lee,\nBo Lindh,woman\n");
+    let retitled = ASK.replace("--title Seats", "--title Board --replace Seats");
+    let mut args: Vec<&str> = retitled.split(' ').collect();
+    args.extend(["--labels", &renamed, "--candidate", "Ann Lee", "--candidate", "Bo Lindh"]);
+    chair.run(&args).exits(3).on_stderr("Bo Lindh (gender=woman)");
     let labels = chair.write("both.csv", "name,gender\nAnn Lee,man\nBo Lind,woman\n");
     let other_rule = ASK.replace("--at-least gender:woman=1", "--at-most gender=1 --replace Seats --labels");
     let mut args: Vec<&str> = other_rule.split(' ').collect();

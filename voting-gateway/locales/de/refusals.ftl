@@ -113,6 +113,7 @@ refusal-paper-sum = Die Stimmen ergeben zusammen { $sum }, die gültigen Stimmze
 refusal-awaits-nominations = „{ $title }“ wartet auf Vorschläge. Schließen Sie zuerst das Vorschlagsverfahren, oder füllen Sie den Stimmzettel selbst.
 refusal-before-deadline = Die Frist für die Mitglieder läuft noch. Warten Sie, oder schließen Sie das Vorschlagsverfahren vorzeitig.
 refusal-nominee-left = { $name } ist nicht mehr stimmberechtigt, und nur Mitglieder dürfen kandidieren. Lehnen Sie den Vorschlag ab, oder nehmen Sie die Person wieder auf. Hat sich nur ihr Name geändert, ergänzen Sie bei den Stimmberechtigten den früheren.
+refusal-stands-twice = { $name } und { $other } sind dasselbe Mitglied, das nur einmal kandidieren kann. Lehnen Sie einen der beiden Vorschläge ab.
 refusal-nominee-left-group = { $name } gehört zu keiner Gruppe mehr, die kandidieren darf. Lehnen Sie den Vorschlag ab, oder berichtigen Sie die Mitgliederliste.
 refusal-close-nominations = Schließen Sie zuerst das Vorschlagsverfahren.
 refusal-announce-while-nominating = Das Vorschlagsverfahren läuft noch. Schließen Sie es, und kündigen Sie dann die Wahl an.

@@ -139,6 +139,7 @@ refusal-paper-sum = the votes add up to { $sum }, but the valid ballots give at 
 refusal-awaits-nominations = `{ $title }` is waiting for nominations: close them first, or fill the ballot yourself
 refusal-before-deadline = members have until { $time }: wait, or close nominations early
 refusal-nominee-left = { $name } is no longer on the roll, and only members may stand: refuse the nomination, or put them back on the roll; if only their name has changed, put both names on the roll
+refusal-stands-twice = { $name } and { $other } are the same member, who can stand only once: refuse one of the two nominations
 refusal-nominee-left-group = { $name } is no longer in a group that may stand: refuse the nomination, or correct the member list
 refusal-close-nominations = close nominations first
 refusal-announce-while-nominating = nominations are open: close them, then announce the election

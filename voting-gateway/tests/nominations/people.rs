@@ -86,6 +86,41 @@ async fn exclusive_support_binds_the_person_and_not_their_number() {
 }
 
 #[tokio::test]
+async fn a_new_surname_frees_nobody_from_an_admitted_nomination() {
+    let club = Club::start().await;
+    let election = club.call(Draft::new("Board"), json!({"supporters": 1, "exclusive_support": true})).await;
+    let of_ada = club.stand(&election, "Ada").await;
+    let of_cem = club.stand(&election, "Cem").await;
+    let ben = club.member(&election, "Ben").await;
+    ben.support(of_ada, &NominationSupport::new(true)).await.unwrap();
+    election.nominations().decide(of_ada, &NominationDecision::admit()).await.unwrap();
+    election.correct_voter("2", &named("Ben Smith")).await.unwrap();
+
+    assert!(ben.support(of_cem, &NominationSupport::new(true)).await.is_err());
+    assert_eq!(supporters(&election).await, [1, 0]);
+    club.gateway.stop().await;
+}
+
+#[tokio::test]
+async fn nobody_stands_twice_after_a_correction_of_the_roll() {
+    let club = Club::start().await;
+    let election = club.call(Draft::new("Board"), json!({})).await;
+    let nominations = election.nominations();
+    let of_ben = club.stand(&election, "Ben").await;
+    nominations.decide(of_ben, &NominationDecision::admit()).await.unwrap();
+    pass_on(&election, "Ken").await;
+    let of_ken = club.stand(&election, "Ken").await;
+    nominations.decide(of_ken, &NominationDecision::admit()).await.unwrap();
+    election.correct_voter("2", &named("Ben Lee")).await.unwrap();
+
+    let refusal = nominations.close_early().await.unwrap_err().to_string();
+    assert!(refusal.contains("Ben Lee and Ken Lee are the same member"), "{refusal}");
+    nominations.decide(of_ken, &NominationDecision::refuse("Entered twice")).await.unwrap();
+    nominations.close_early().await.unwrap();
+    club.gateway.stop().await;
+}
+
+#[tokio::test]
 async fn a_predecessors_candidacy_bars_nobody_from_supporting() {
     let club = Club::start().await;
     let rules = json!({"supporters": 1, "candidates_may_support": false, "outsiders": true});
@@ -189,8 +224,11 @@ async fn the_office_sees_no_successors_groups_beside_a_predecessor() {
 
 #[tokio::test]
 async fn erasing_one_holder_of_a_number_leaves_the_others_nominations() {
-    for (name, email, erased, kept) in [("Tom Lee", "tom@example.org", "Tom", "Ben"), ("Ben Ott", "ben@example.org", "Ben", "Tom")]
-    {
+    for (name, email, erased, kept) in [
+        ("Tom Lee", "tom@example.org", "Tom", "Ben"),
+        ("Ben Ott", "ben@example.org", "Ben", "Tom"),
+        ("Ben M. Lee", "home@example.net", "Ben", "Tom"),
+    ] {
         let club = Club::start().await;
         let election = both_have_taken_part(&club).await;
         club.list_as(name, email).await;

@@ -127,7 +127,7 @@ pub(super) async fn run(args: &Args, context: &Context) -> Result<()> {
         if let Some(vote) = latest_vote(&shown, subject) {
             let election = meeting.vote(client.parse_id(vote)?).election();
             confirm_unanswered_withdrawal(&election, args.consent, &context.out, "nothing was recorded").await?;
-            if shown.votes.iter().any(|listed| listed.id == vote && listed.phase() == Ok(Phase::Draft)) {
+            if shown.votes.iter().any(|listed| listed.id == vote && matches!(listed.phase(), Ok(Phase::Draft | Phase::Cancelled))) {
                 args.confirm_nominees(&election, &context.out).await?;
             }
         }
@@ -197,8 +197,8 @@ impl Args {
     }
 
     /// Gives the warnings on nominees that calling the vote would have given, such as that one has left the roll.
-    async fn confirm_nominees(&self, draft: &Election, out: &Output) -> Result<()> {
-        let Some(shown) = out.checked("the nominees", draft.show().await) else { return Ok(()) };
+    async fn confirm_nominees(&self, vote: &Election, out: &Output) -> Result<()> {
+        let Some(shown) = out.checked("the nominees", vote.show().await) else { return Ok(()) };
         let warnings = &shown.election.full.differences;
         if warnings.is_empty() {
             return Ok(());

@@ -379,6 +379,10 @@ impl Book {
 
     /// Refuses a nominee who has left the roll, where only members may stand, or the groups that may stand.
     pub(super) fn check_may_still_stand(&self, nomination: &Nomination) -> Result<(), Problem> {
+        if let Some(other) = self.other_candidacy(nomination) {
+            let names = [("name", nomination.name.as_str()), ("other", other.name.as_str())];
+            return Err(Problem::worded(Code::NominationNotAllowed, "refusal-stands-twice", &names));
+        }
         let refusal = if self.has_left_roll(nomination) {
             "refusal-nominee-left"
         } else if self.has_left_groups(nomination) {
@@ -387,6 +391,15 @@ impl Book {
             return Ok(());
         };
         Err(Problem::worded(Code::NominationNotAllowed, refusal, &[("name", &nomination.name)]))
+    }
+
+    /// Finds another admitted nomination of the same member for that post. A correction of the roll can show two to be one person.
+    fn other_candidacy(&self, nomination: &Nomination) -> Option<&Nomination> {
+        let nominee = nomination.nominated_member()?;
+        self.of_post(nomination.post).find(|other| {
+            let stands = other.number != nomination.number && other.is_admitted() && !other.is_withdrawn;
+            stands && other.nominated_member().is_some_and(|member| self.is_same_person(member, nominee))
+        })
     }
 
     /// It is no obstacle where outsiders may stand.

@@ -104,13 +104,22 @@ impl Book {
     /// Returns the number of a question's post. If it is asked again in a new vote, any post with its title may be meant.
     fn posts_called(&self, title: &str, charter: &Charter) -> Vec<u16> {
         let posts = self.call.posts.iter().filter(|post| post.title == title);
-        match posts.clone().find(|post| self.is_on(post, charter)) {
-            Some(own) => vec![own.number],
-            None => posts.map(|post| post.number).collect(),
+        if let Some(own) = posts.clone().find(|post| self.is_on(post, charter)) {
+            return vec![own.number];
         }
+        let mut numbers: Vec<u16> = posts.map(|post| post.number).collect();
+        if numbers.is_empty() {
+            // It may be a post that has been given another title.
+            for post in self.call.posts.iter().filter(|post| self.is_on(post, charter)) {
+                if charter.definition.contests.iter().all(|contest| contest.title != post.title) {
+                    numbers.push(post.number);
+                }
+            }
+        }
+        numbers
     }
 
-    /// Returns the seats that a nominee stands for in these posts. A retitled question has none, and then every post counts.
+    /// Returns the seats that a nominee stands for in these posts. If there are none, every post counts.
     fn agreed_by(&self, name: &str, posts: &[u16]) -> Option<Vec<String>> {
         let mut agreed: Option<Vec<String>> = None;
         for nomination in &self.nominations {

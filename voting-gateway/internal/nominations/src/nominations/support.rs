@@ -137,8 +137,11 @@ impl<'a> Tally<'a> {
     /// Returns `None` unless support is exclusive, and the member's newest is for another nomination.
     fn other_choice_is_alive(&self, nomination: &Nomination, person: Person<'_>) -> Option<bool> {
         let of_label = self.choices.get(person.label)?.iter();
-        let own = of_label
-            .filter(|(support, chosen)| chosen.post == nomination.post && self.book.is_same_person(support.by.person(), person));
+        let own = of_label.filter(|(support, chosen)| {
+            // A new name keeps the same link, and support for an admitted nomination goes on counting under the old one.
+            let may_be_renamed = chosen.is_admitted() && support.by.person().has_email_of(person);
+            chosen.post == nomination.post && (may_be_renamed || self.book.is_same_person(support.by.person(), person))
+        });
         let (_, chosen) = own.max_by_key(|(support, _)| support.sequence)?;
         (chosen.number != nomination.number).then(|| chosen.is_alive())
     }

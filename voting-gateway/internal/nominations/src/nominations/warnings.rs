@@ -42,14 +42,14 @@ impl Nominations {
         Ok(sentences)
     }
 
-    /// Returns the ballots that can still be changed.
+    /// Returns the ballots that can still be changed, or asked again after a cancellation.
     fn drafts_in(&self, election: &ElectionState) -> Vec<Charter> {
         let mut drafts = Vec::new();
         if election.is_meeting() && election.phase() <= Phase::Open {
             for vote in self.ledgers.votes_of(election).iter().filter(|vote| vote.phase() == Phase::Draft) {
                 drafts.push(vote.charter());
             }
-        } else if election.phase() == Phase::Draft {
+        } else if election.phase() == Phase::Draft || (election.meeting_id().is_some() && election.phase() == Phase::Cancelled) {
             drafts.push(election.charter());
         }
         drafts
