@@ -63,6 +63,7 @@ fn a_chair_is_warned_of_a_quorum_that_may_have_been_one_of_weight() {
 
     let today = chair.line("meetings open-vote Spring Pier").exits(0);
     assert!(!today.stderr.contains(WARNING), "{}", today.stderr);
+    assert!(!today.stdout.contains("none required"), "it has a quorum of its own: {}", today.stdout);
     chair.line("meetings close-vote Spring Pier --yes").exits(0);
     chair.line("meetings open-vote Spring Boat").exits(0).on_stderr(WARNING);
 }

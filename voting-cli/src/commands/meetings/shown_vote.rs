@@ -219,7 +219,12 @@ fn describe(meeting: &full::Meeting, vote: &full::MeetingVote, scale: Scale) -> 
     rows.extend(vote.withdrawals.iter().map(|withdrawal| ("left out", format!("{}: {}", withdrawal.name, withdrawal.reason))));
     rows.extend(vote.audience.clone().map(|name| ("limited to", name)));
     rows.extend(vote.entitled.map(|entitled| ("entitled", describe_members(entitled, scale))));
-    rows.extend(vote.quorum.map(|quorum| ("quorum", describe_quorum(quorum, scale))));
+    // This is the meeting's quorum. "None required" would be false of a question that has its own.
+    if let Some(quorum) = vote.quorum
+        && (quorum.needed.voters > 0 || quorum.needed.weight > 0)
+    {
+        rows.push(("quorum", describe_quorum(quorum, scale)));
+    }
     rows.extend(turnout(vote).map(|voted| ("voted", voted)));
     fields(&rows)
 }
