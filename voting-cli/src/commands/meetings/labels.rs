@@ -13,17 +13,19 @@ pub(super) async fn save_with_consent<T>(
     save: impl AsyncFn(NewVote) -> voting_client::Result<T>,
 ) -> Result<voting_client::Result<T>> {
     let has_rules = vote.contests.iter().any(|contest| contest.rules.is_some());
-    if !has_rules || vote.labels_agreed.is_some() || !out.can_ask() {
-        return Ok(save(vote).await);
+    let mut first = vote.clone();
+    if has_rules && out.can_ask() {
+        first.labels_agreed.get_or_insert(false);
     }
-    let mut careful = vote.clone();
-    careful.labels_agreed = Some(false);
-    let error = match save(careful).await {
-        Ok(saved) => return Ok(Ok(saved)),
-        Err(error) => error,
+    let is_checked = first.labels_agreed.is_some();
+    let error = match save(first).await {
+        Err(error) if is_checked => error,
+        outcome => return Ok(outcome),
     };
-    // An older gateway cannot tell.
-    if error.has_code("unknown_field") {
+    if error.has_code("unknown_field") && error.to_string().contains("labels_agreed") {
+        if vote.labels_agreed.take().is_none() {
+            out.warn("the server runs an older version, and cannot check that the nominees agree to their labels");
+        }
         return Ok(save(vote).await);
     }
     let Some(problem) = error.problem().filter(|problem| problem.code == "label_not_agreed") else { return Ok(Err(error)) };
