@@ -1,1 +1,0 @@
-import{in as e,pt as r,yn as n}from"./application-CWK66q2O.js";import"./index-DkpeD5OV.js";/* empty css              */import{t}from"./BackupSetup-0H13LEH_.js";var i=n();function a(){let n=e();return i.jsx(r,{title:n(`start.steps.backup.name`),lead:n(`start.steps.backup.lead`),children:i.jsx(t,{})})}export{a as default};

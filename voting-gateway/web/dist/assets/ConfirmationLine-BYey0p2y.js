@@ -1,1 +1,0 @@
-import{in as e,yn as t}from"./application-CWK66q2O.js";var n=t();function r({name:t}){let r=e(`sealed`);return n.jsx(`p`,{className:`stub-verified small`,children:r(`confirmed`,{name:t})})}export{r as default};

@@ -1,1 +1,0 @@
-import{in as e,jt as t,ot as n,yn as r}from"./application-CWK66q2O.js";var i=r();function a({at:r}){let a=e(`erased`);return i.jsx(`p`,{className:`muted`,children:a(`note`,{at:t(r,n())})})}export{a as default};

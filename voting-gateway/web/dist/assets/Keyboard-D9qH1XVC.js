@@ -1,1 +1,0 @@
-import{in as e,pt as t,yn as n}from"./application-CWK66q2O.js";import r from"./ShortcutTable-B0dGJFF-.js";var i=n();function a(){let n=e(`keyboard`);return i.jsx(t,{title:n(`title`),lead:n(`lead`),narrow:!0,children:i.jsx(r,{})})}export{a as default};

@@ -1,1 +1,0 @@
-import{in as e,pt as i,qt as n,yn as r}from"./application-CWK66q2O.js";import{t}from"./MissingNotice-BWc9TnX1.js";var a=r();function o({ballot:r,onAgain:o}){let s=e();return a.jsxs(i,{title:s(`receipt.lostTitle`),mark:`danger`,narrow:!0,children:[a.jsx(t,{ballot:r}),a.jsx(`div`,{children:a.jsx(n,{onClick:o,children:s(`check.again`)})})]})}export{o as default};

@@ -1,1 +1,0 @@
-import{Gt as e,in as t,yn as n}from"./application-CWK66q2O.js";var r=n();function i({of:n}){let i=t(`access.noStorage`);return r.jsx(`div`,{className:`no-print`,children:r.jsx(e,{tone:`warning`,title:i(`${n}.title`),children:r.jsx(`p`,{children:i(`${n}.body`)})})})}export{i as default};

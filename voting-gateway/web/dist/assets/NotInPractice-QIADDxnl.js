@@ -1,1 +1,0 @@
-import{in as e,pt as t,yn as n}from"./application-CWK66q2O.js";import{r}from"./place-DimNy-bm.js";var i=n();function a(){let n=e(`desk.practice`);return i.jsx(t,{title:n(`nothingNew.title`),lead:n(`nothingNew.lead`),narrow:!0,children:i.jsx(`p`,{children:i.jsx(`a`,{href:`${r}/`,children:n(`toRealSite`)})})})}export{a as default};

@@ -1,1 +1,0 @@
-import{P as e}from"./index-DkpeD5OV.js";import{Gt as i,in as n,yn as r}from"./application-CWK66q2O.js";import{t}from"./BackButton-CobMerGR.js";var a=r();function o({code:r,isMain:o}){let s=n(`mistakes.short`);return r===e.refusedCode?a.jsxs(i,{children:[a.jsxs(`p`,{children:[s(`ended`),` `,s(`counts`)]}),a.jsx(t,{code:r})]}):a.jsx(t,{code:r,isMain:o})}export{o as default};

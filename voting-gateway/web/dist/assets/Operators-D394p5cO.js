@@ -1,1 +1,0 @@
-import{Wt as e,cn as t,in as n,yn as r}from"./application-CWK66q2O.js";var i=r();function a(){let r=n(`receipt`),{data:a,isPending:o}=t(e);return o?null:i.jsx(`p`,{children:r(a?.single_server?`oneOperator`:`someOperators`)})}export{a as t};

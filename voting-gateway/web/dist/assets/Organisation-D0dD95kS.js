@@ -1,1 +1,0 @@
-import{in as e,pt as r,yn as n}from"./application-CWK66q2O.js";import{t}from"./OrganisationForm-j4g5dLwx.js";var i=n();function a(){let n=e();return i.jsx(r,{title:n(`organisation.title`),lead:n(`organisation.lead`),narrow:!0,children:i.jsx(t,{})})}export{a as default};

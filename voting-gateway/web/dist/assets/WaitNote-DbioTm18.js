@@ -1,1 +1,0 @@
-import{Gt as e,in as t,yn as n}from"./application-CWK66q2O.js";var r=n();function i({awaited:n}){let i=t(`paper.wait`);return r.jsx(e,{title:i(`title`),children:r.jsx(`p`,{role:`status`,children:i(n)})})}export{i as default};

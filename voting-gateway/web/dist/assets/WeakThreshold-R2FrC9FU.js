@@ -1,1 +1,0 @@
-import{Gt as e,in as t,yn as n}from"./application-CWK66q2O.js";import{$ as r}from"./ballot-DrnRcA3y.js";var i=n();function a({threshold:n,trustees:a}){let o=t(`election.secrecy`);return r({sealing:{threshold:n,trustees:a}})?i.jsx(e,{tone:`warning`,children:i.jsx(`p`,{children:o(`weak`)})}):null}export{a as t};

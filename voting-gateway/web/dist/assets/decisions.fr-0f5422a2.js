@@ -1,1 +1,0 @@
-export{default}from"./decisions.en-0f5422a2.js"

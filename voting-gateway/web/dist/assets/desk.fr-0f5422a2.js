@@ -1,1 +1,0 @@
-export{default}from"./desk.en-0f5422a2.js"

@@ -1,1 +1,0 @@
-export{default}from"./mailServer.en-0f5422a2.js"

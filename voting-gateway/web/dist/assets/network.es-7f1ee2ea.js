@@ -1,0 +1,1 @@
+export{default}from"./network.en-7f1ee2ea.js"

@@ -1,0 +1,1 @@
+export{default}from"./nominations.en-7f1ee2ea.js"

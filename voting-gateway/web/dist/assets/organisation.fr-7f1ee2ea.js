@@ -1,0 +1,1 @@
+export{default}from"./organisation.en-7f1ee2ea.js"

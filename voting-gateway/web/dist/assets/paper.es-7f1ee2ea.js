@@ -1,0 +1,1 @@
+export{default}from"./paper.en-7f1ee2ea.js"

@@ -1,0 +1,1 @@
+export{default}from"./start.en-7f1ee2ea.js"

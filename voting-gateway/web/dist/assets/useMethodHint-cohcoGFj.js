@@ -1,1 +1,0 @@
-import{o as e}from"./settings-Cc2pDWMm.js";import{dt as t}from"./ballot-DrnRcA3y.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};

@@ -1,1 +1,0 @@
-export{default}from"./webhooks.en-0f5422a2.js"
