@@ -76,7 +76,8 @@ fn gateways_on_redis_cluster_share_the_list() {
 
 #[test]
 fn the_next_holder_of_a_number_gets_neither_the_link_nor_the_data_of_the_last() {
-    let server = Server::start("");
+    let mail = MailServer::start();
+    let server = Server::start(&crate::mail::section(&mail));
     let admin = server.administrator("secretary@example.org");
     admin
         .with_stdin("Member no;Name;Email\n1;Gus Poe;gus@example.org\n2;Ben Ott;ben@example.org\n", &["members", "import", "-"])
@@ -86,14 +87,20 @@ fn the_next_holder_of_a_number_gets_neither_the_link_nor_the_data_of_the_last() 
     admin.line("elections announce Board").exits(0);
     let link = || admin.json(&["members", "code", "1", "--election", "Board"])["link"].take();
     let of_gus = link();
+    let export = || admin.json(&["members", "export", "1"]);
+    admin.line("members send 1 --election Board").exits(0);
+    crate::support::eventually("the link is mailed", || export()["rolls"][0]["mails"][0]["state"] == "sent");
 
     let edit = ["members", "edit", "1", "--name", "Zoe Yu", "--email", "zoe@example.org"];
     admin.run(&edit).exits(0).says("still has the old name and address");
-    let exported = admin.json(&["members", "export", "1"]).to_string();
+    let exported = export().to_string();
     assert!(exported.contains("Zoe Yu") && !exported.contains("gus@example.org"), "{exported}");
     admin.line("members card 1").exits(0).says("The member list has another name: Zoe Yu");
     admin.line("members edit 1 --update-rolls").exits(0).says("their link was replaced");
     assert_ne!(link(), of_gus);
+    let updated = export();
+    assert_eq!(updated["rolls"].as_array().unwrap().len(), 1);
+    assert!(!updated.to_string().contains("gus@example.org"), "{updated}");
 }
 
 #[test]

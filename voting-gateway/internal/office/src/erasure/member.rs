@@ -108,7 +108,10 @@ impl Erasures {
         for id in self.rolls.elections().await? {
             let Some(election) = self.ledgers.chains().election(id) else { continue };
             if let Some(voter) = self.voter_among(&election, labels).await? {
-                listings.push(Listing { mails: self.mail.deliveries_to(id, &voter.label).await?, election, voter });
+                let mut mails = self.mail.deliveries_to(id, &voter.label).await?;
+                // The entry may have been somebody else's when a mail went out.
+                mails.retain(|(_, mail)| !recipient_of(mail).is_stranger_to(&voter));
+                listings.push(Listing { election, voter, mails });
             }
         }
         listings.sort_by_key(|listing| listing.election.acts().first().map(|act| act.timestamp));
@@ -126,4 +129,8 @@ impl Erasures {
             None => Ok(None),
         }
     }
+}
+
+fn recipient_of(mail: &Delivery) -> Voter {
+    Voter { name: mail.name.clone(), email: mail.address.clone(), ..Voter::new(mail.label.clone()) }
 }
