@@ -171,7 +171,7 @@ fn support_under_two_names_counts_once_when_the_roll_fits_both() {
         };
         support(&mut club, 1);
         let first = club.people[0].clone();
-        club.people[0] = Voter { name: "Tam Smith".to_owned(), email: Some("smith@example.org".to_owned()), ..first.clone() };
+        club.people[0] = Voter { name: "Tam Lea".to_owned(), email: Some("lea@example.org".to_owned()), ..first.clone() };
         support(&mut club, second);
 
         club.people[0].name = first.name;
