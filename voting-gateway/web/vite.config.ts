@@ -78,7 +78,7 @@ const copiesOfLimits: Plugin = {
   apply: 'build',
   enforce: 'pre',
   resolveId: {
-    filter: { id: /\/(api\/limits|ballot\/(absent|code)|explainsLoss|roles|services\/ownRules|ui\/BallotCode|withQuestions)$/ },
+    filter: { id: /\/(api\/limits|ballot\/(absent|code)|explainsLoss|roles|services\/ownRules|ui\/BallotCode|withQuestions|LeftOutOfCount)$/ },
     async handler(id, importer = '') {
       const found = await this.resolve(id, importer);
       return found && `${found.id}?${importer.replace(/^.*\/src\/|\W/g, '')}`;

@@ -32,7 +32,7 @@ import { MissingBallots, useOwnMissing } from './elections/Restores';
 import { useTranslated } from './elections/useTranslated';
 import { PartnerNote } from './partner';
 import { WayBack } from './shortLink';
-import { LeftOut } from './vote/LeftOut';
+import { LeftOutOfCount } from './vote/LeftOutOfCount';
 import { readJournal } from './vote/station';
 import { Unsettled } from './vote/Unsettled';
 import { withQuestions } from './vote/withQuestions';
@@ -170,7 +170,7 @@ export default function Receipt() {
               <p>{t('another')}</p>
             </Unsettled>
             {onPaper || <FateNotice fate={fate.data} />}
-            <LeftOut withdrawals={withQuestions(withdrawals, election?.contests)} isCounted={counts} />
+            <LeftOutOfCount withdrawals={withQuestions(withdrawals, election?.contests)} isCounted={counts} />
             {fate.error && <ProblemNotice error={fate.error} onRetry={() => void fate.refetch()} />}
             {election?.proxies && <Extra part="proxies" election={election} brief isAfterOwn />}
             {election?.phase === 'open' && (

@@ -7,7 +7,7 @@ import { contentOf, type FilledBallot, isSettled } from 'voting-sdk/vote/casting
 import { isDue } from '../../../services/elections';
 import { Button } from '../../../ui/Button';
 import { useTranslated } from '../../elections/useTranslated';
-import { LeftOut } from '../../vote/LeftOut';
+import { LeftOutOfCount } from '../../vote/LeftOutOfCount';
 import { useCastings } from '../../vote/useCastings';
 import { withQuestions } from '../../vote/withQuestions';
 import type { Marked } from './answers';
@@ -73,7 +73,7 @@ export function Ballots({ seat, standing, vote, election, mandates, losses, isBy
       </div>
       {/* A ballot that had to wait for the network was sent as it was, even if somebody on it had withdrawn meanwhile. */}
       {withOwn && election && isDone && (
-        <LeftOut withdrawals={withQuestions(election.withdrawals, contests)} isCounted={!paperCounts} />
+        <LeftOutOfCount withdrawals={withQuestions(election.withdrawals, contests)} isCounted={!paperCounts} />
       )}
       {/* It stays mounted, so that the choices are still there if the ballot cannot be sent. */}
       {election && asked.length > 0 && (
