@@ -1,1 +1,0 @@
-import{o as e}from"./settings-HyDBp-Fp.js";import{dt as t}from"./ballot-C7s8eX3y.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};
