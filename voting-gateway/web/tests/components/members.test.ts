@@ -118,7 +118,7 @@ it('names the next holder of a number before the election takes their address', 
   await sees('The member list has another name too: Zoe Yu.', await part());
   await press('Use the new address', await part());
   await sees('Emails go to zoe@members.example.', await part());
-  await gone(() => allByText('The member list has another name too: Zoe Yu. With the new address, this entry takes that name.'));
+  await sees('They have no working link yet.', await part());
 });
 
 it('offers a changed address to the election, and keeps what somebody else changed meanwhile', async () => {
