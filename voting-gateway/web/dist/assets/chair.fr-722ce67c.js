@@ -1,0 +1,1 @@
+export{default}from"./chair.en-722ce67c.js"

@@ -1,0 +1,1 @@
+export{default}from"./count.en-722ce67c.js"

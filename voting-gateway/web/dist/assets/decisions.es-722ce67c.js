@@ -1,0 +1,1 @@
+export{default}from"./decisions.en-722ce67c.js"

@@ -1,1 +1,0 @@
-export{default}from"./decisions.en-7f1ee2ea.js"

@@ -1,0 +1,1 @@
+export{default}from"./desk.en-722ce67c.js"

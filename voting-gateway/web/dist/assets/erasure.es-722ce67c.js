@@ -1,0 +1,1 @@
+export{default}from"./erasure.en-722ce67c.js"

@@ -1,1 +1,0 @@
-export{default}from"./erasure.en-7f1ee2ea.js"

@@ -1,0 +1,1 @@
+export{default}from"./mail.en-722ce67c.js"

@@ -1,1 +1,0 @@
-export{default}from"./mail.en-7f1ee2ea.js"

@@ -1,0 +1,1 @@
+export{default}from"./mailServer.en-722ce67c.js"

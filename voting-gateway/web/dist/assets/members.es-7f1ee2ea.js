@@ -1,1 +1,0 @@
-export{default}from"./members.en-7f1ee2ea.js"

@@ -1,0 +1,1 @@
+export{default}from"./members.en-722ce67c.js"

@@ -1,0 +1,1 @@
+export{default}from"./network.en-722ce67c.js"

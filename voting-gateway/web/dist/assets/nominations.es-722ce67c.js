@@ -1,0 +1,1 @@
+export{default}from"./nominations.en-722ce67c.js"

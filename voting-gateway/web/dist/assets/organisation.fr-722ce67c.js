@@ -1,0 +1,1 @@
+export{default}from"./organisation.en-722ce67c.js"

@@ -1,0 +1,1 @@
+export{default}from"./paper.en-722ce67c.js"

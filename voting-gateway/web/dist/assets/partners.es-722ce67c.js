@@ -1,0 +1,1 @@
+export{default}from"./partners.en-722ce67c.js"

@@ -1,0 +1,1 @@
+export{default}from"./remedies.en-722ce67c.js"

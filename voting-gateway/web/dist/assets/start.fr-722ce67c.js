@@ -1,0 +1,1 @@
+export{default}from"./start.en-722ce67c.js"

@@ -1,1 +1,0 @@
-export{default}from"./start.en-7f1ee2ea.js"

@@ -1,0 +1,1 @@
+export{default}from"./trusteeMail.en-722ce67c.js"

@@ -1,1 +1,0 @@
-import{o as e}from"./settings-BA1YYafF.js";import{dt as t}from"./ballot-nXOyeANN.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};

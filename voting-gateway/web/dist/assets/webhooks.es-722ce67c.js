@@ -1,0 +1,1 @@
+export{default}from"./webhooks.en-722ce67c.js"
