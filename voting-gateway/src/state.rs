@@ -3,6 +3,7 @@
 //! Each service owns its state, and is given the services that it needs. None of them knows [`GatewayState`], which only handlers
 //! and background tasks use. `.ci/layers.toml` says which may depend on which.
 
+use std::borrow::Borrow;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, OnceLock, Weak};
 
@@ -61,10 +62,13 @@ use crate::sites::Sites;
 
 /// The state of a gateway. All requests share it, and it is cheap to clone.
 #[derive(Clone)]
-pub struct GatewayState(Arc<Inner>);
+pub struct GatewayState(Arc<Services>);
+
+/// [`Inner`], hidden from the compiler. It would otherwise look through every service for `Send`, many times for each route.
+type Services = dyn Borrow<Inner> + Send + Sync;
 
 /// A weak reference to a [`GatewayState`].
-pub(crate) struct WeakState(Weak<Inner>);
+pub(crate) struct WeakState(Weak<Services>);
 
 impl WeakState {
     pub(crate) fn upgrade(&self) -> Option<GatewayState> {
@@ -127,7 +131,7 @@ pub struct Inner {
 
 impl std::fmt::Debug for GatewayState {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.debug_tuple("GatewayState").field(&self.0.backend).finish()
+        f.debug_tuple("GatewayState").field(&self.backend).finish()
     }
 }
 
@@ -135,7 +139,7 @@ impl std::ops::Deref for GatewayState {
     type Target = Inner;
 
     fn deref(&self) -> &Inner {
-        &self.0
+        Borrow::<Inner>::borrow(&*self.0)
     }
 }
 
@@ -332,7 +336,7 @@ impl GatewayState {
     /// Returns the backend.
     #[must_use]
     pub fn backend(&self) -> &Backend {
-        &self.0.backend
+        &self.backend
     }
 
     /// Creates an account unless it exists. Returns whether it was created.

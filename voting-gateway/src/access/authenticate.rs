@@ -13,6 +13,7 @@ use voting_gateway_base::audit;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_rolls::roll::ShortCode;
 
+use super::boxed;
 use super::links;
 use super::service::Access;
 use crate::accounts::{Account, Role};
@@ -25,6 +26,7 @@ pub(crate) fn bearer_token(headers: &HeaderMap) -> Option<&str> {
 
 impl Access {
     /// Authenticates a request. Returns `None` if it has no `Authorization` header.
+    #[boxed]
     pub(crate) async fn caller(&self, headers: &HeaderMap) -> Result<Option<Caller>, Problem> {
         if !headers.contains_key(AUTHORIZATION) {
             return Ok(None);
@@ -88,11 +90,13 @@ impl Access {
     }
 
     /// Authenticates a request, and refuses anonymous callers.
+    #[boxed]
     pub(crate) async fn signed_in(&self, headers: &HeaderMap) -> Result<Caller, Problem> {
         self.caller(headers).await?.ok_or_else(|| Code::NotSignedIn.into())
     }
 
     /// Requires a person's session in their own account.
+    #[boxed]
     pub(crate) async fn owner(&self, headers: &HeaderMap) -> Result<Owner, Problem> {
         let caller = self.signed_in(headers).await?;
         let account = caller.full_account();
@@ -101,17 +105,20 @@ impl Access {
     }
 
     /// Like [`Self::owner`], and requires a confirmation even without a second factor. Guards all that gives lasting access.
+    #[boxed]
     pub(crate) async fn confirmed_owner(&self, headers: &HeaderMap) -> Result<Owner, Problem> {
         let owner = self.owner(headers).await?;
         if owner.session.is_confirmed { Ok(owner) } else { Err(Code::ConfirmationRequired.into()) }
     }
 
     /// Authenticates a request, and requires `role`.
+    #[boxed]
     pub(crate) async fn require(&self, headers: &HeaderMap, role: Role) -> Result<Caller, Problem> {
         self.require_any(headers, &[role]).await
     }
 
     /// Requires an administrator who has confirmed their session.
+    #[boxed]
     pub(crate) async fn require_confirmed_admin(&self, headers: &HeaderMap) -> Result<Caller, Problem> {
         let caller = self.require(headers, Role::Admin).await?;
         caller.check_confirmed()?;
@@ -119,11 +126,13 @@ impl Access {
     }
 
     /// Authenticates a request, and requires one of `roles`.
+    #[boxed]
     pub(crate) async fn require_any(&self, headers: &HeaderMap, roles: &[Role]) -> Result<Caller, Problem> {
         with_any_role(self.signed_in(headers).await?, roles)
     }
 
     /// Like [`Self::require_any`], for the routes that say what the store has lost. It gives the caller their outdated roles back.
+    #[boxed]
     pub(crate) async fn require_even_if_outdated(&self, headers: &HeaderMap, roles: &[Role]) -> Result<Caller, Problem> {
         let mut caller = self.signed_in(headers).await?;
         caller.account.roles.append(&mut caller.outdated_roles);

@@ -17,6 +17,8 @@ pub(crate) mod settings;
 mod short_links;
 pub(crate) mod viewer;
 
+// Nearly every route awaits one of the checks. They return boxed futures, so that the compiler looks through each only once.
+use async_recursion::async_recursion as boxed;
 pub(crate) use authenticate::bearer_token;
 pub(crate) use permissions::{NewHelpers, as_meeting};
 pub(crate) use service::{Access, pseudonym_in};

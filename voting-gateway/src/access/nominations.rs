@@ -14,6 +14,7 @@ use voting_gateway_ledger::ledger::visibility::{is_visible, unknown_election};
 use voting_gateway_nominations::nominations::{Visitor, nominee_with, storage};
 
 use super::authenticate::bearer_token;
+use super::boxed;
 use super::links::is_callable_draft;
 use super::service::Access;
 
@@ -41,11 +42,13 @@ impl Access {
     }
 
     /// Requires that the caller runs the election, is on its roll, or has a nominee's pass.
+    #[boxed]
     pub(crate) async fn visitor(&self, headers: &HeaderMap, id: &str) -> Result<(Arc<ElectionState>, Visitor), Problem> {
         self.admit_visitor(headers, id, false).await
     }
 
     /// Like [`Self::visitor`], for a change. A provider's person can match two voters, and must not act as both.
+    #[boxed]
     pub(crate) async fn acting_visitor(&self, headers: &HeaderMap, id: &str) -> Result<(Arc<ElectionState>, Visitor), Problem> {
         self.admit_visitor(headers, id, true).await
     }

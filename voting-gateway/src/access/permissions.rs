@@ -14,6 +14,7 @@ use voting_gateway_ledger::ledger::members::roll_id;
 use voting_gateway_ledger::ledger::privacy::Setting;
 use voting_gateway_ledger::ledger::visibility::{is_visible, unknown_election};
 
+use super::boxed;
 use super::duties::outside_duty;
 use super::service::Access;
 use super::teams::{self, Team};
@@ -110,6 +111,7 @@ impl Access {
     }
 
     /// Whether the caller runs an election. An outdated team leaves it to the administrators.
+    #[boxed]
     pub(crate) async fn runs(&self, caller: &Caller, election: ElectionId) -> Result<bool, Problem> {
         if caller.is(Role::Admin) {
             return Ok(true);
@@ -155,6 +157,7 @@ impl Access {
 
     /// Requires that the caller runs the election, or that their [duty](super::duties) includes the request. Returns both. Other
     /// organisers get 404.
+    #[boxed]
     pub(crate) async fn require_manager(&self, headers: &HeaderMap, id: &str) -> Result<(Caller, Arc<ElectionState>), Problem> {
         let caller = self.require_any(headers, &[Role::Admin, Role::Organiser]).await?;
         let election = self.ledgers.election(id, true)?;
@@ -168,6 +171,7 @@ impl Access {
     }
 
     /// Like [`Self::require_manager`], for an action that cannot be undone.
+    #[boxed]
     pub(crate) async fn require_confirmed_manager(
         &self,
         headers: &HeaderMap,
@@ -179,6 +183,7 @@ impl Access {
     }
 
     /// Like [`Self::require_manager`], for what concerns the roll, the mail or the key. A vote has none of its own.
+    #[boxed]
     pub(crate) async fn require_roll_manager(
         &self,
         headers: &HeaderMap,
@@ -193,6 +198,7 @@ impl Access {
     }
 
     /// Like [`Self::require_roll_manager`], for an action that cannot be undone.
+    #[boxed]
     pub(crate) async fn require_confirmed_roll_manager(
         &self,
         headers: &HeaderMap,
@@ -204,6 +210,7 @@ impl Access {
     }
 
     /// Like [`Self::require_manager`], and refuses an election that is no meeting.
+    #[boxed]
     pub(crate) async fn require_meeting_manager(
         &self,
         headers: &HeaderMap,
@@ -214,6 +221,7 @@ impl Access {
     }
 
     /// Authenticates a request that needs no session, and returns the election if its sender may see it.
+    #[boxed]
     pub(crate) async fn reader(&self, headers: &HeaderMap, id: &str) -> Result<(Option<Caller>, Arc<ElectionState>), Problem> {
         let caller = self.caller(headers).await?;
         let election = self.election_for(caller.as_ref(), id).await?;
@@ -221,6 +229,7 @@ impl Access {
     }
 
     /// Returns an election if the caller may see it. Only those who run a draft see it, unless it is on an announced agenda.
+    #[boxed]
     pub(crate) async fn election_for(&self, caller: Option<&Caller>, id: &str) -> Result<Arc<ElectionState>, Problem> {
         let election = self.ledgers.election(id, true)?;
         let is_public = is_visible(&self.ledgers.meeting_of(&election), false);

@@ -24,6 +24,7 @@ use voting_gateway_ledger::ledger::members::roll_id;
 use voting_gateway_ledger::ledger::visibility::is_visible;
 
 use super::authenticate::bearer_token;
+use super::boxed;
 use super::service::Access;
 use super::settings::Settings;
 use super::teams::Teams;
@@ -121,6 +122,7 @@ impl Access {
     }
 
     /// Whether an election is public, or the caller runs it or takes part in it.
+    #[boxed]
     pub(crate) async fn admits(&self, caller: Option<&Caller>, election: &Arc<ElectionState>) -> Result<bool, Problem> {
         if !self.settings.is_members_only(election).await? {
             return Ok(true);
