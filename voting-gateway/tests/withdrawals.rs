@@ -1,10 +1,17 @@
 //! Withdrawing an option after publication, with two-person approval.
 
+use std::sync::Arc;
+
 use serde_json::{Value, json};
+use voting_api::proofs::proof;
+use voting_client::{Choice, Draft, Question};
+use voting_core::election::Phase;
 use voting_gateway::Role;
+use voting_gateway_base::store::faulty::{Fault, FaultyStore};
 
 use crate::organisers::{audit_log, someone};
-use crate::support::{Gateway, expect_problem, key_of, marks};
+use crate::support::mailing::until;
+use crate::support::{Gateway, expect_problem, expect_status, key_of, marks, roomy};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn who_has_died_is_left_out_once_a_second_person_agrees() {
@@ -91,6 +98,43 @@ async fn a_request_is_pending_until_it_is_declined_or_its_candidate_is_out() {
     let (_, all) = gateway.get(&path, Some(&olga)).await;
     let pending: Vec<_> = all["requests"].as_array().unwrap().iter().map(|request| request["pending"].clone()).collect();
     assert_eq!(pending, [false, false, false, true]);
+    gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_trustee_gets_no_all_clear_while_the_requests_cannot_be_read() {
+    let mut store = None;
+    let with_faults = |backend: &mut voting_gateway::Backend| {
+        backend.store = store.insert(FaultyStore::new(Arc::clone(&backend.store))).clone();
+    };
+    let gateway = Gateway::with(roomy(), with_faults).await;
+    let store = store.unwrap();
+    let admin = gateway.login("admin").await;
+    let draft = Draft::new("Board").question(Question::choose_one("Chair", ["Ada", "Bob", "Cyd"]));
+    let draft = draft.trustee("Tess", key_of(7).public()).server_as_trustee().threshold(2);
+    let election = gateway.office(&admin).create(draft).await.unwrap();
+    let id = election.id();
+    election.enrol(["a@example.org", "b@example.org", "c@example.org", "d@example.org", "e@example.org"]).await.unwrap();
+    let trustee = gateway.client().trustee(id, key_of(7));
+    let (key, opened) = tokio::join!(trustee.make_key(), election.open());
+    key.unwrap();
+    opened.unwrap();
+    let (_, links) = gateway.get(&format!("/elections/{id}/links"), Some(&admin)).await;
+    for link in links["links"].as_array().unwrap() {
+        let link = gateway.url(&format!("/vote/{id}#{}", link["code"].as_str().unwrap()));
+        gateway.client().with_link(link).await.unwrap().cast([Choice::one("Ada")]).await.unwrap();
+    }
+    let request = json!({"option": 0, "reason": "Has left"});
+    expect_status(200, gateway.post(&format!("/elections/{id}/withdrawals"), Some(&admin), request).await);
+    gateway.step(&id.to_string(), "close", &admin).await;
+    until("voting has closed", async || (gateway.election(id).phase() == Phase::Closed).then_some(())).await;
+    let as_trustee = gateway.client().with_pass(proof(id, &key_of(7)));
+
+    store.plan(Fault::Unreadable, "roll:", 0);
+    let request = gateway.http.get(gateway.url(&format!("/elections/{id}/secrecy")));
+    assert_eq!(request.header("x-election-pass", proof(id, &key_of(7))).send().await.unwrap().status(), 503);
+    store.mend();
+    assert_eq!(as_trustee.secrecy_full(id).await.unwrap().withdrawal_pending, Some(true));
     gateway.stop().await;
 }
 

@@ -357,7 +357,8 @@ async fn decrypt(args: &DecryptArgs, context: &Context) -> Result<()> {
         Some(danger) => return Err(danger.into()),
         None => {}
     }
-    if client.secrecy_full(id).await.is_ok_and(|secrecy| secrecy.withdrawal_pending == Some(true)) {
+    let secrecy = out.checked("whether a request to withdraw a candidate is unanswered", client.secrecy_full(id).await);
+    if secrecy.is_some_and(|secrecy| secrecy.withdrawal_pending == Some(true)) {
         warn_before_counting(out);
     }
     let despite = if restore.is_some() { " despite the restore" } else { "" };

@@ -38,9 +38,7 @@ impl SecrecyApi {
         let mut model = secrecy_model(&election);
         // A request is not public until it is approved.
         if self.0.access.is_from_trustee(headers, &election) {
-            // Trustees learn their turn here, which must work while the store does not.
-            let is_pending = self.0.elections.count_would_end_withdrawal(&election).await.unwrap_or(false);
-            model.withdrawal_pending = is_pending.then_some(true);
+            model.withdrawal_pending = self.0.elections.count_would_end_withdrawal(&election).await?.then_some(true);
         }
         Ok(Json(model))
     }
