@@ -76,6 +76,15 @@ fn gateways_on_redis_cluster_share_the_list() {
 
 #[test]
 fn the_next_holder_of_a_number_gets_neither_the_link_nor_the_data_of_the_last() {
+    pass_number_to("Zoe Yu");
+}
+
+#[test]
+fn a_next_holder_whose_name_is_one_letter_away_gets_neither_the_link_nor_the_data() {
+    pass_number_to("Guy Poe");
+}
+
+fn pass_number_to(name: &str) {
     let mail = MailServer::start();
     let server = Server::start(&crate::mail::section(&mail));
     let admin = server.administrator("secretary@example.org");
@@ -91,11 +100,11 @@ fn the_next_holder_of_a_number_gets_neither_the_link_nor_the_data_of_the_last() 
     admin.line("members send 1 --election Board").exits(0);
     crate::support::eventually("the link is mailed", || export()["rolls"][0]["mails"][0]["state"] == "sent");
 
-    let edit = ["members", "edit", "1", "--name", "Zoe Yu", "--email", "zoe@example.org"];
+    let edit = ["members", "edit", "1", "--name", name, "--email", "next@example.org"];
     admin.run(&edit).exits(0).says("still has the old name and address");
     let exported = export().to_string();
-    assert!(exported.contains("Zoe Yu") && !exported.contains("gus@example.org"), "{exported}");
-    admin.line("members card 1").exits(0).says("The member list has another name: Zoe Yu");
+    assert!(exported.contains(name) && !exported.contains("gus@example.org"), "{exported}");
+    admin.line("members card 1").exits(0).says(&format!("The member list has another name: {name}"));
     admin.line("members edit 1 --update-rolls").exits(0).says("their link was replaced");
     assert_ne!(link(), of_gus);
     let updated = export();

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use voting_core::ids::Digest;
 use voting_gateway_base::secrets::random_bytes;
 use voting_gateway_lists::search::plain_spelling;
-use voting_gateway_lists::similar_names::may_be_corrected;
+use voting_gateway_lists::similar_names::{may_be_corrected, may_be_rewritten};
 
 use super::{Voter, is_default};
 
@@ -182,10 +182,14 @@ impl Voter {
         Some(Fingerprint { details: self.details()?, has_email: self.mail_address().is_some() })
     }
 
-    /// Whether another entry with this label has neither the same email address nor a similar name.
+    /// Whether another entry with this label is somebody else's, so that neither may get the other's link or data.
     pub fn is_stranger_to(&self, other: &Self) -> bool {
-        let has_same_email = self.fingerprint().zip(other.fingerprint()).is_some_and(|(own, other)| own.has_email_of(other));
-        !has_same_email && !may_be_corrected(&self.name, &other.name)
+        if self.mail_address().is_some() && self.mail_address() == other.mail_address() {
+            return false;
+        }
+        // Tom for Tim looks like a corrected typo. Only another address gives it away.
+        let has_moved = self.link_address().zip(other.link_address()).is_some_and(|(own, other)| own != other);
+        if has_moved { !may_be_rewritten(&self.name, &other.name) } else { !may_be_corrected(&self.name, &other.name) }
     }
 
     pub(in crate::roll) fn details(&self) -> Option<Details> {
@@ -217,6 +221,25 @@ mod tests {
             voter = serde_json::from_slice(&serde_json::to_vec(&corrected).unwrap()).unwrap();
         }
         voter.has_link_of(first)
+    }
+
+    #[test]
+    fn a_name_that_is_one_letter_away_is_a_strangers_only_at_another_address() {
+        let is_stranger = |name: &str, email: Option<&str>| {
+            let other = Voter { name: name.to_owned(), email: email.map(str::to_owned), postal: None, ..seller() };
+            assert_eq!(seller().is_stranger_to(&other), other.is_stranger_to(&seller()), "{name}");
+            seller().is_stranger_to(&other)
+        };
+        let elsewhere = Some("lee@example.net");
+        for name in ["Anna Lee", "Ann Lie", "Ben Ott"] {
+            assert!(is_stranger(name, elsewhere), "{name}");
+            assert!(!is_stranger(name, Some("ann@example.org")), "{name}");
+        }
+        for name in ["ANN LÉE", "Lee, Ann", "Dr Ann M. Lee", "A. Lee"] {
+            assert!(!is_stranger(name, elsewhere), "{name}");
+        }
+        assert!(!is_stranger("Anna Lee", None));
+        assert!(is_stranger("Ben Ott", None));
     }
 
     #[test]
