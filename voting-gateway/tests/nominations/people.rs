@@ -1,9 +1,12 @@
 //! A member number passes to somebody else while nominations are open. Number 2 is Ben Lee's, and Ken Lee's name is one letter away.
 
+use std::sync::Arc;
+
 use serde_json::{from_value, json};
 use voting_api::{NewNomination, NominationDecision, NominationSupport, NomineeConsent, VoterFacts};
 use voting_client::Draft;
 use voting_client::office::{Election, MemberImport};
+use voting_gateway_base::store::faulty::{Fault, FaultyStore};
 
 use super::{Club, named};
 
@@ -180,6 +183,29 @@ async fn a_predecessors_motion_is_no_repetition_and_does_not_count_towards_the_l
     let ken = club.member(&election, "Ken").await;
     ken.propose(&motion(21)).await.unwrap();
     assert!(ken.propose(&motion(1)).await.unwrap_err().has_code("already_nominated"));
+    club.gateway.stop().await;
+}
+
+#[tokio::test]
+async fn a_mail_that_still_waits_does_not_go_to_the_next_holder() {
+    let mut store = None;
+    let club = Club::start_with(|backend| backend.store = store.insert(FaultyStore::new(Arc::clone(&backend.store))).clone()).await;
+    let store = store.unwrap();
+    let election = club.call(Draft::new("Board"), json!({})).await;
+    let propose = async |label: &str| {
+        let proposal = from_value(json!({"post": 1, "label": label, "proposer": "1"})).unwrap();
+        election.nominations().propose(&proposal).await.unwrap();
+    };
+    store.plan(Fault::ListingHeld, "nomination-mails", 0);
+    propose("2").await;
+    store.reached.notified().await;
+    pass_on(&election, "Ken").await;
+    propose("3").await;
+    store.released.notify_one();
+
+    club.mail("cem@example.org", "will you stand?").await;
+    let outbox = club.get("/outbox").await.to_string();
+    assert!(!outbox.contains("ken@example.org"), "{outbox}");
     club.gateway.stop().await;
 }
 

@@ -13,7 +13,7 @@ use voting_gateway_base::problem::Problem;
 use voting_gateway_base::store::RecordKind;
 use voting_gateway_ledger::keyring::ElectionSecret;
 use voting_gateway_mail::template::{Draft, Kind, Language, Template, Values, format_time};
-use voting_gateway_rolls::roll::{NomineePass, Voter};
+use voting_gateway_rolls::roll::{Fingerprint, NomineePass, Voter};
 
 use super::queue::{Mailing, MailingState};
 use super::service::Mail;
@@ -45,6 +45,9 @@ pub struct CallNews {
 pub struct NominationMail {
     pub election: ElectionId,
     pub to: NominationReader,
+    /// Which member is meant, in case their number passes on while the mail waits.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub fingerprint: Option<Fingerprint>,
     /// Whether the reader is the candidate.
     #[serde(default)]
     pub is_to_nominee: bool,
@@ -211,6 +214,9 @@ impl NominationMail {
             }
             NominationReader::Member(label) => {
                 let Some(voter) = mail.rolls.voter(self.election, label).await? else { return Ok(None) };
+                if self.fingerprint.is_some_and(|meant| meant.is_somebody_else(voter.fingerprint())) {
+                    return Ok(None);
+                }
                 let Some(address) = voter.working_address() else { return Ok(None) };
                 if mail.rolls.withholds_mail(self.election, label).await? {
                     return Ok(None);

@@ -302,6 +302,7 @@ impl Nominations {
             mails.push(NominationMail {
                 election: book.election,
                 to: NominationReader::Member(supporter.label.clone()),
+                fingerprint: supporter.person().fingerprint,
                 is_to_nominee: false,
                 name: previous.name.clone(),
                 post: post.clone(),
@@ -319,7 +320,11 @@ impl Nominations {
             let outsider =
                 nominee.email.clone().map(|address| NominationReader::Outsider { name: nominee.name.clone(), address, pass });
             let member = nominee.person().filter(|person| !book.departed.has_left_roll(*person));
-            readers.extend(member.map(|person| NominationReader::Member(person.label.to_owned())).or(outsider));
+            if let Some(person) = member {
+                readers.push((NominationReader::Member(person.label.to_owned()), person.fingerprint));
+            } else if let Some(outsider) = outsider {
+                readers.push((outsider, None));
+            }
         }
         let nominees = readers.len();
         if let Some(proposer) = nomination.proposer.as_ref().filter(|_| matches!(news, NominationNews::Decided { .. }))
@@ -327,13 +332,14 @@ impl Nominations {
             && !book.departed.has_left_roll(proposer.person())
             && nomination.nominee_label() != Some(proposer.label.as_str())
         {
-            readers.push(NominationReader::Member(proposer.label.clone()));
+            readers.push((NominationReader::Member(proposer.label.clone()), proposer.person().fingerprint));
         }
         let post = nomination.post.and_then(|number| book.call.post(number)).map(|post| post.title.clone());
-        for (at, to) in readers.into_iter().enumerate() {
+        for (at, (to, fingerprint)) in readers.into_iter().enumerate() {
             let is_to_nominee = at < nominees;
             let (name, post, news) = (nomination.name.clone(), post.clone(), news.clone());
-            self.mail.tell_of_nomination(NominationMail { election: book.election, to, is_to_nominee, name, post, news }).await?;
+            let mail = NominationMail { election: book.election, to, fingerprint, is_to_nominee, name, post, news };
+            self.mail.tell_of_nomination(mail).await?;
         }
         Ok(())
     }
