@@ -1,6 +1,7 @@
 //! Requests that a second organiser must agree to: adding late voters, striking voters, and withdrawing a candidate.
 
 use voting_client::api::ChangeRisk;
+use voting_client::api::full::WithdrawalRequest;
 use voting_client::office::Election;
 use voting_core::ElectionId;
 use voting_core::election::Phase;
@@ -11,6 +12,10 @@ use crate::output::Output;
 
 /// The state of a request that nobody has answered.
 const ASKED: &str = "asked";
+/// The state of a withdrawal whose approval was interrupted.
+const AGREED: &str = "agreed";
+/// The state of a withdrawal that has taken effect.
+const LEFT_OUT: &str = "left-out";
 
 /// Says who can agree to a request that has just been made.
 pub(crate) fn note_who_can_agree(id: ElectionId, out: &Output) {
@@ -42,8 +47,7 @@ pub(crate) async fn warn_of_unanswered(election: &Election, out: &Output) -> boo
 /// ballot calls this first, and so does one that publishes a result.
 pub(crate) async fn warn_of_unanswered_withdrawal(election: &Election, out: &Output) -> bool {
     let Ok(all) = election.withdrawals_full().await else { return false };
-    // An older gateway gives only the state.
-    if !all.requests.iter().any(|request| request.pending.unwrap_or(request.state == ASKED)) {
+    if !all.requests.iter().any(|request| is_pending(request, &all.requests)) {
         return false;
     }
     let fate = if is_too_late_to_withdraw(election).await {
@@ -81,9 +85,38 @@ pub(crate) async fn is_too_late_to_withdraw(election: &Election) -> bool {
     election.show().await.is_ok_and(|shown| shown.election.phase > Phase::Closed)
 }
 
+/// Whether a request may still change who can be elected.
+fn is_pending(request: &WithdrawalRequest, all: &[WithdrawalRequest]) -> bool {
+    if let Some(pending) = request.pending {
+        return pending;
+    }
+    // An older gateway gives only the states.
+    let is_out =
+        all.iter().any(|other| other.state == LEFT_OUT && other.contest == request.contest && other.option == request.option);
+    (request.state == ASKED || request.state == AGREED) && !is_out
+}
+
 /// Warns of what agreeing to a request would do to the result, or to the secrecy of ballots.
 pub(crate) fn warn_of_risks(number: u32, risks: &[ChangeRisk], out: &Output) {
     for risk in risks {
         out.warn(format!("request {number}: {}", risk.message));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_older_gateways_request_is_pending_until_it_is_declined_or_its_candidate_is_out() {
+        let mut all = Vec::new();
+        for (option, state) in [(0, LEFT_OUT), (0, ASKED), (1, "declined"), (2, ASKED), (3, AGREED)] {
+            let mut request = WithdrawalRequest::default();
+            request.option = option;
+            request.state = state.to_owned();
+            all.push(request);
+        }
+        let pending: Vec<bool> = all.iter().map(|request| is_pending(request, &all)).collect();
+        assert_eq!(pending, [false, false, false, true, true]);
     }
 }
