@@ -110,29 +110,31 @@ async fn a_trustee_gets_no_all_clear_while_the_requests_cannot_be_read() {
     let gateway = Gateway::with(roomy(), with_faults).await;
     let store = store.unwrap();
     let admin = gateway.login("admin").await;
-    let draft = Draft::new("Board").question(Question::choose_one("Chair", ["Ada", "Bob", "Cyd"]));
+    let draft = Draft::new("Board").question(Question::ranking("Chair", ["Ada", "Bob", "Cyd"]));
     let draft = draft.trustee("Tess", key_of(7).public()).server_as_trustee().threshold(2);
     let election = gateway.office(&admin).create(draft).await.unwrap();
     let id = election.id();
     election.enrol(["a@example.org", "b@example.org", "c@example.org", "d@example.org", "e@example.org"]).await.unwrap();
-    let trustee = gateway.client().trustee(id, key_of(7));
-    let (key, opened) = tokio::join!(trustee.make_key(), election.open());
-    key.unwrap();
-    opened.unwrap();
+    let attending = tokio::spawn(gateway.client().trustee(id, key_of(7)).attend());
+    election.open().await.unwrap();
+    attending.abort();
     let (_, links) = gateway.get(&format!("/elections/{id}/links"), Some(&admin)).await;
     for link in links["links"].as_array().unwrap() {
         let link = gateway.url(&format!("/vote/{id}#{}", link["code"].as_str().unwrap()));
-        gateway.client().with_link(link).await.unwrap().cast([Choice::one("Ada")]).await.unwrap();
+        gateway.client().with_link(link).await.unwrap().cast([Choice::ranked(["Ada", "Bob"])]).await.unwrap();
     }
     let request = json!({"option": 0, "reason": "Has left"});
     expect_status(200, gateway.post(&format!("/elections/{id}/withdrawals"), Some(&admin), request).await);
     gateway.step(&id.to_string(), "close", &admin).await;
     until("voting has closed", async || (gateway.election(id).phase() == Phase::Closed).then_some(())).await;
     let as_trustee = gateway.client().with_pass(proof(id, &key_of(7)));
+    let trustee = gateway.client().trustee(id, key_of(7));
+    let ceremony = trustee.ceremony().await.unwrap();
 
     store.plan(Fault::Unreadable, "roll:", 0);
     let request = gateway.http.get(gateway.url(&format!("/elections/{id}/secrecy")));
     assert_eq!(request.header("x-election-pass", proof(id, &key_of(7))).send().await.unwrap().status(), 503);
+    assert!(!trustee.must_wait_for_mixers(&ceremony).await.unwrap(), "a program goes by the bundle instead");
     store.mend();
     assert_eq!(as_trustee.secrecy_full(id).await.unwrap().withdrawal_pending, Some(true));
     gateway.stop().await;

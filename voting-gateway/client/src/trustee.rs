@@ -139,7 +139,13 @@ impl Trustee {
         if !ceremony.definition().is_mixed() {
             return Ok(false);
         }
-        let (number, due) = (self.number_in(ceremony)?, self.client.secrecy_full(self.election).await?.due);
+        let number = self.number_in(ceremony)?;
+        let due = match self.client.secrecy_full(self.election).await {
+            Ok(secrecy) => secrecy.due,
+            // This answer needs the gateway's store. The bundle does not, and tells whose turn it is too.
+            Err(error) if error.is_transient() => return Ok(false),
+            Err(error) => return Err(error),
+        };
         Ok(!due.is_empty() && due.iter().all(|due| due.duty == TrusteeDuty::Mix && due.trustee != number))
     }
 
