@@ -98,7 +98,7 @@ pub(crate) use selection::{Selection, group_key};
 pub use service::Rolls;
 pub use short_links::{ShortCode, Visit};
 pub use voter::Voter;
-pub use voter::origin::Fingerprint;
+pub use voter::origin::{Fingerprint, may_be_one_person};
 pub use voting_gateway_lists::columns::ParseOptions;
 pub use voting_gateway_lists::{List, ListedVoter};
 use voting_gateway_lists::{MAX_POSTAL_BYTES, issue, list};

@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use voting_gateway_lists::similar_names::may_be_corrected;
-use voting_gateway_rolls::roll::{Fingerprint, Voter};
+use voting_gateway_rolls::roll::{Fingerprint, Voter, may_be_one_person};
 
 /// Somebody as the roll described them at one moment.
 #[derive(Debug, Clone, Copy)]
@@ -23,7 +23,7 @@ pub struct DataSubject {
     labels: BTreeSet<String>,
     /// Their entries in the member list and on a roll. Without any, the labels alone decide.
     entries: Vec<Voter>,
-    /// Whether their email address under any name, or a similar name at any address, is enough.
+    /// Whether their email address under any name, or their name in another form at any address, is enough.
     includes_doubtful: bool,
 }
 
@@ -45,7 +45,7 @@ impl<'a> Person<'a> {
 
     /// Whether anything but the label suggests one person.
     fn may_be(self, other: Person<'_>) -> bool {
-        self.has_email_of(other) || may_be_corrected(self.name, other.name)
+        may_be_one_person(self.name, other.name, self.fingerprint.zip(other.fingerprint))
     }
 
     pub(super) fn has_email_of(self, other: Person<'_>) -> bool {
@@ -139,6 +139,7 @@ mod tests {
         for (name, email, covered) in [
             ("Ada Smith", "ada@example.org", [false, true]),
             ("Ada M. Lee", "home@example.net", [false, true]),
+            ("Ida Lee", "ida@example.org", [false, false]),
             ("Tom Ott", "tom@example.org", [false, false]),
         ] {
             let export = DataSubject::new(BTreeSet::from([earlier.label.clone()]), Some(&entry(name, Some(email))), Some(&earlier));

@@ -61,6 +61,22 @@ impl Fingerprint {
     pub const fn has_email_of(self, other: Self) -> bool {
         self.has_email && self.details.address == other.details.address
     }
+
+    /// Whether both have an address, and those differ.
+    fn lives_apart_from(self, other: Self) -> bool {
+        let addresses = [self.details.address, other.details.address];
+        addresses[0] != addresses[1] && !addresses.contains(&short_hash(""))
+    }
+}
+
+/// Whether anything but their label suggests that two names are one person's. The fingerprints are needed to compare addresses.
+pub fn may_be_one_person(name: &str, other_name: &str, fingerprints: Option<(Fingerprint, Fingerprint)>) -> bool {
+    match fingerprints {
+        Some((one, other)) if one.has_email_of(other) => true,
+        // Tom for Tim looks like a corrected typo. Only another address gives it away.
+        Some((one, other)) if one.lives_apart_from(other) => may_be_rewritten(name, other_name),
+        _ => may_be_corrected(name, other_name),
+    }
 }
 
 impl Details {
@@ -184,12 +200,11 @@ impl Voter {
 
     /// Whether another entry with this label is somebody else's, so that neither may get the other's link or data.
     pub fn is_stranger_to(&self, other: &Self) -> bool {
-        if self.mail_address().is_some() && self.mail_address() == other.mail_address() {
-            return false;
+        // An entry that has moved may have its next holder's address already.
+        if self.has_moved() {
+            return !may_be_rewritten(&self.name, &other.name);
         }
-        // Tom for Tim looks like a corrected typo. Only another address gives it away.
-        let has_moved = self.link_address().zip(other.link_address()).is_some_and(|(own, other)| own != other);
-        if has_moved { !may_be_rewritten(&self.name, &other.name) } else { !may_be_corrected(&self.name, &other.name) }
+        !may_be_one_person(&self.name, &other.name, self.fingerprint().zip(other.fingerprint()))
     }
 
     pub(in crate::roll) fn details(&self) -> Option<Details> {
