@@ -113,6 +113,26 @@ fn pass_number_to(name: &str) {
 }
 
 #[test]
+fn a_number_that_passes_on_in_two_steps_gets_a_new_link() {
+    let server = Server::start("");
+    let admin = server.administrator("secretary@example.org");
+    let list = "Member no;Name;Email\n1;Sam Fox;sam@example.org\n2;Ben Ott;ben@example.org\n";
+    admin.with_stdin(list, &["members", "import", "-"]).exits(0);
+    admin.line("elections create --title Board --open --candidate Ada --candidate Bob").exits(0);
+    admin.line("voters fill Board --members").exits(0);
+    admin.line("elections announce Board").exits(0);
+    let link = || admin.json(&["members", "code", "1", "--election", "Board"])["link"].take();
+    let of_sam = link();
+
+    admin.line("members edit 1 --email sal@example.org --update-rolls").exits(0).says("their link has not changed");
+    admin.run(&["members", "edit", "1", "--name", "Sal Fox"]).exits(0).says("still has the old name. To update it");
+    let exported = admin.json(&["members", "export", "1"]).to_string();
+    assert!(!exported.contains("Sam Fox"), "{exported}");
+    admin.line("members edit 1 --update-rolls").exits(0).says("their link was replaced");
+    assert_ne!(link(), of_sam);
+}
+
+#[test]
 fn a_changed_address_is_pointed_out_and_a_new_link_is_offered() {
     let server = Server::start("");
     let admin = server.administrator("secretary@example.org");

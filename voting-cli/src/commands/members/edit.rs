@@ -152,10 +152,16 @@ pub(super) async fn edit(args: EditArgs, members: &Members, context: &Context) -
 }
 
 fn what_differs(roll: &OutdatedRoll) -> &'static str {
-    if roll.facts.iter().any(|fact| fact.fact == "name") { "name and address" } else { "address" }
+    let has_name = roll.facts.iter().any(|fact| fact.fact == "name");
+    let has_address = roll.facts.iter().any(|fact| fact.fact != "name");
+    match (has_name, has_address) {
+        (true, true) => "name and address",
+        (true, false) => "name",
+        (false, _) => "address",
+    }
 }
 
-/// Returns the current rolls that have another address for a member than the list has.
+/// Returns the current rolls that have another address or name for a member than the list has.
 async fn differing(members: &Members, member: &MemberRecord) -> Result<Vec<OutdatedRoll>> {
     let mut rolls = Vec::new();
     for election in members.card(&member.label).await?.elections {

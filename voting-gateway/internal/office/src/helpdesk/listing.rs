@@ -28,7 +28,7 @@ impl Helpdesk {
         let has_changed = before.as_ref().is_none_or(|before| before.record.version != after.record.version);
         let mut outdated_rolls = Vec::new();
         let has_moved = |before: &Known| before.record.email != after.record.email || before.record.postal != after.record.postal;
-        if let Some(before) = before.filter(has_moved) {
+        if let Some(before) = before.filter(|before| has_moved(before) || before.voter.name != after.voter.name) {
             for election in self.current(runs) {
                 outdated_rolls.extend(self.outdated_roll(&election, &before, &after).await?);
             }
