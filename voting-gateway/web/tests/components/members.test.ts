@@ -121,6 +121,19 @@ it('names the next holder of a number before the election takes their address', 
   await sees('They have no working link yet.', await part());
 });
 
+it('offers the name alone if the election has taken the next holder’s address already', async () => {
+  await api('PUT', '/members/1', { name: (await member('1')).name, email: 'zoe@members.example' });
+  await visit('/app/members/1');
+  await press('Use the new address', await part());
+  await sees('Emails go to zoe@members.example.', await part());
+
+  await api('PUT', '/members/1', { name: 'Zoe Yu', email: 'zoe@members.example' });
+  await visit('/app/members/1');
+  await sees('The member list has another name: Zoe Yu.', await part());
+  await press('Use the new name', await part());
+  await sees('They have no working link yet.', await part());
+});
+
 it('offers a changed address to the election, and keeps what somebody else changed meanwhile', async () => {
   await visit('/app/members/1');
   await press('Edit');

@@ -40,14 +40,15 @@ export function Standing({ election, voter, member, onMoved }: StandingProps): R
   );
 }
 
-/** Offers the member list's address to a roll that has another. */
+/** Offers the member list's address or name to a roll that has another. */
 function Outdated({ election, voter: { label, outdated }, onMoved }: Omit<StandingProps, 'member'>): ReactElement {
   const t = useTranslations('members.card.outdated');
   const queries = useQueryClient();
+  const isNameAlone = outdated.every(({ fact }) => fact === 'name');
   const updating = useMutation({
     mutationFn: () => correctVoter(election, label, Object.fromEntries(outdated.map(({ fact, new: now }) => [fact, now]))),
     onSuccess: () => {
-      toast(t('done'));
+      toast(t(isNameAlone ? 'nameDone' : 'done'));
       onMoved();
     },
     onSettled: () => refreshMembers(queries),
@@ -57,13 +58,13 @@ function Outdated({ election, voter: { label, outdated }, onMoved }: Omit<Standi
       {outdated.map(({ fact, new: now }) => (
         <p key={fact}>
           {fact === 'name'
-            ? t('name', { name: now })
+            ? t(isNameAlone ? 'nameAlone' : 'name', { name: now })
             : t(fact === 'email' ? 'email' : 'postal', { address: now.replaceAll('\n', ', ') })}
         </p>
       ))}
       <div>
         <Button busy={updating.isPending} onClick={() => updating.mutate()}>
-          {t('use')}
+          {t(isNameAlone ? 'useName' : 'use')}
         </Button>
       </div>
       {updating.error && <AdminProblem error={updating.error} />}
