@@ -1,1 +1,0 @@
-export{default}from"./chair.en-722ce67c.js"

@@ -1,0 +1,1 @@
+export{default}from"./chair.en-81ea067d.js"

@@ -1,1 +1,0 @@
-export{default}from"./count.en-722ce67c.js"

@@ -1,0 +1,1 @@
+export{default}from"./count.en-81ea067d.js"

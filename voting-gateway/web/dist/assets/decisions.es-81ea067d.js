@@ -1,0 +1,1 @@
+export{default}from"./decisions.en-81ea067d.js"

@@ -1,1 +1,0 @@
-export{default}from"./decisions.en-722ce67c.js"

@@ -1,1 +1,0 @@
-export{default}from"./desk.en-722ce67c.js"

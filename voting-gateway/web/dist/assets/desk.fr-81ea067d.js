@@ -1,0 +1,1 @@
+export{default}from"./desk.en-81ea067d.js"

@@ -1,1 +1,0 @@
-export{default}from"./erasure.en-722ce67c.js"

@@ -1,0 +1,1 @@
+export{default}from"./erasure.en-81ea067d.js"

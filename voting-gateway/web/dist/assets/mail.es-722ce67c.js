@@ -1,1 +1,0 @@
-export{default}from"./mail.en-722ce67c.js"

@@ -1,0 +1,1 @@
+export{default}from"./mail.en-81ea067d.js"

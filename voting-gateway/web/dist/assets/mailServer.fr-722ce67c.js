@@ -1,1 +1,0 @@
-export{default}from"./mailServer.en-722ce67c.js"

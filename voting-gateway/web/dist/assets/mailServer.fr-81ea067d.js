@@ -1,0 +1,1 @@
+export{default}from"./mailServer.en-81ea067d.js"

@@ -1,1 +1,0 @@
-export{default}from"./members.en-722ce67c.js"

@@ -1,0 +1,1 @@
+export{default}from"./members.en-81ea067d.js"

@@ -1,1 +1,0 @@
-export{default}from"./network.en-722ce67c.js"

@@ -1,0 +1,1 @@
+export{default}from"./network.en-81ea067d.js"

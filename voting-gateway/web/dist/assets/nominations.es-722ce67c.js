@@ -1,1 +1,0 @@
-export{default}from"./nominations.en-722ce67c.js"

@@ -1,0 +1,1 @@
+export{default}from"./nominations.en-81ea067d.js"

@@ -1,1 +1,0 @@
-export{default}from"./organisation.en-722ce67c.js"

@@ -1,0 +1,1 @@
+export{default}from"./organisation.en-81ea067d.js"

@@ -1,1 +1,0 @@
-export{default}from"./paper.en-722ce67c.js"

@@ -1,0 +1,1 @@
+export{default}from"./paper.en-81ea067d.js"

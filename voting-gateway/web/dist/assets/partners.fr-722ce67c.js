@@ -1,1 +1,0 @@
-export{default}from"./partners.en-722ce67c.js"

@@ -1,0 +1,1 @@
+export{default}from"./partners.en-81ea067d.js"

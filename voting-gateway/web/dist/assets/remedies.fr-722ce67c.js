@@ -1,1 +1,0 @@
-export{default}from"./remedies.en-722ce67c.js"

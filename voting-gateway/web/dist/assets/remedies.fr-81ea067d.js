@@ -1,0 +1,1 @@
+export{default}from"./remedies.en-81ea067d.js"

@@ -1,0 +1,1 @@
+export{default}from"./start.en-81ea067d.js"

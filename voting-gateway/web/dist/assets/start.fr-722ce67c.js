@@ -1,1 +1,0 @@
-export{default}from"./start.en-722ce67c.js"

@@ -1,1 +1,0 @@
-export{default}from"./trusteeMail.en-722ce67c.js"

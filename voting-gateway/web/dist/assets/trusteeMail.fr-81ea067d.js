@@ -1,0 +1,1 @@
+export{default}from"./trusteeMail.en-81ea067d.js"

@@ -1,1 +1,0 @@
-import{o as e}from"./settings-BIVs0ADc.js";import{dt as t}from"./ballot-CVCeCP3x.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};

@@ -1,1 +1,0 @@
-export{default}from"./webhooks.en-722ce67c.js"

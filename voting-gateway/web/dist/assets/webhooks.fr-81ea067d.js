@@ -1,0 +1,1 @@
+export{default}from"./webhooks.en-81ea067d.js"
