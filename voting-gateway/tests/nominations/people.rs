@@ -238,6 +238,22 @@ async fn an_export_has_only_the_nominations_of_the_person_in_the_member_list() {
 }
 
 #[tokio::test]
+async fn a_roll_that_has_only_the_next_holders_address_shows_them_nothing_and_asks_for_their_name() {
+    let club = Club::start().await;
+    let election = club.call(Draft::new("Board"), json!({})).await;
+    club.stand(&election, "Ben").await;
+    let moved = VoterFacts { email: Some("ken@example.org".to_owned()), ..VoterFacts::default() };
+    election.correct_voter("2", &moved).await.unwrap();
+    club.list_as("Ken Lee", "ken@example.org").await;
+
+    let of_ken = club.exported_nominations("2").await;
+    assert!(!of_ken.contains("Ben"), "{of_ken}");
+    let findings = club.get(&format!("/elections/{}/addresses", election.id())).await;
+    assert_eq!(findings["outdated"]["first"][0]["facts"], json!([{"fact": "name", "old": "Ben Lee", "new": "Ken Lee"}]));
+    club.gateway.stop().await;
+}
+
+#[tokio::test]
 async fn the_office_sees_no_successors_groups_beside_a_predecessor() {
     let club = Club::start().await;
     let election = both_have_taken_part(&club).await;

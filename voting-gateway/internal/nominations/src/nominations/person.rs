@@ -59,7 +59,9 @@ impl DataSubject {
         let mut entries: Vec<Voter> = described.into_iter().cloned().collect();
         if let Some(on_roll) = on_roll {
             labels.insert(on_roll.label.clone());
-            if described.is_none_or(|described| Person::of(on_roll).resembles(Person::of(described))) {
+            let is_theirs =
+                |described: &Voter| !on_roll.is_passing_to(described) && Person::of(on_roll).resembles(Person::of(described));
+            if described.is_none_or(is_theirs) {
                 entries.push(on_roll.clone());
             }
         }

@@ -115,7 +115,8 @@ fn listed_otherwise(voter: &Voter, member: &ListedVoter, list_has_emails: bool) 
     // The buyer of a flat gets letters at the seller's address.
     let may_be_successor =
         voter.mail_address().is_none() && !voter.name.is_empty() && plain_spelling(&listed.name) != plain_spelling(&voter.name);
-    if listed.mail_address() == voter.mail_address() && listed.postal == voter.postal && !may_be_successor {
+    let has_same_addresses = listed.mail_address() == voter.mail_address() && listed.postal == voter.postal;
+    if has_same_addresses && !may_be_successor && !voter.is_passing_to(&listed) {
         return Vec::new();
     }
     differences(voter, &listed).into_iter().map(|(fact, old, new)| FactCorrection { fact: fact.to_owned(), old, new }).collect()

@@ -14,7 +14,7 @@ use voting_gateway_rolls::roll::{LateVoters, List, check_changeable, typed_label
 use super::service::{Helpdesk, Runs, add_other_name, name_of, outdated};
 
 impl Helpdesk {
-    /// Adds a member to the list or replaces their entry, and finds the caller's current rolls that have their old address.
+    /// Adds a member to the list or replaces their entry, and finds the caller's current rolls that have their old address or name.
     pub async fn save(&self, mut edit: MemberEdit, runs: Runs<'_>) -> Result<MemberSaved, Problem> {
         self.check_unclaimed(&edit).await?;
         // Otherwise a roll that knows them only by their old address would seem to lack them, and could get them twice.

@@ -83,10 +83,10 @@ pub(super) fn outdated(voter: &Voter, member: &MemberRecord) -> Vec<FactCorrecti
     differing.map(fact).collect()
 }
 
-/// Adds the member's name if the roll has somebody else's, and is to get their address or has got it. With the address alone, the
-/// member would share that person's link.
+/// Adds the member's name if the roll has somebody else's, and its address is about to change or already has. With the address
+/// alone, the member would share that person's link.
 pub(super) fn add_other_name(facts: &mut Vec<FactCorrection>, voter: &Voter, member: &Voter) {
-    if (!facts.is_empty() || voter.has_moved()) && voter.is_stranger_to(member) {
+    if voter.is_passing_to(member) || (!facts.is_empty() && voter.is_stranger_to(member)) {
         facts.push(FactCorrection { fact: "name".to_owned(), old: voter.name.clone(), new: member.name.clone() });
     }
 }

@@ -200,11 +200,12 @@ impl Voter {
 
     /// Whether another entry with this label is somebody else's, so that neither may get the other's link or data.
     pub fn is_stranger_to(&self, other: &Self) -> bool {
-        // An entry that has moved may have its next holder's address already.
-        if self.has_moved() {
-            return !may_be_rewritten(&self.name, &other.name);
-        }
-        !may_be_one_person(&self.name, &other.name, self.fingerprint().zip(other.fingerprint()))
+        self.is_passing_to(other) || !may_be_one_person(&self.name, &other.name, self.fingerprint().zip(other.fingerprint()))
+    }
+
+    /// Whether this entry has got the address of its next holder, but still has the name and the link of the last.
+    pub fn is_passing_to(&self, next: &Self) -> bool {
+        self.has_moved() && self.link_address() == next.link_address() && !may_be_rewritten(&self.name, &next.name)
     }
 
     pub(in crate::roll) fn details(&self) -> Option<Details> {
