@@ -139,14 +139,16 @@ pub(super) async fn edit(args: EditArgs, members: &Members, context: &Context) -
             let election = managed(&context.client()?, &roll.election).await?;
             let before = link_advice::entry(&election, &roll.label).await;
             members.update_roll(&roll).await?;
-            out.note(format!("`{}` has the new {} now.", roll.title, what_differs(&roll)));
+            out.note(format!("The roll of `{}` has the new {} now.", roll.title, what_differs(&roll)));
             link_advice::after_correction(&election, before.as_ref(), out).await;
         }
     }
     for roll in &saved.outdated_rolls {
         let (title, label) = (&roll.title, &saved.member.label);
         let what = what_differs(roll);
-        out.warn(format!("`{title}` still has the old {what}. To update it: voting members edit {label} --update-rolls"));
+        out.warn(format!(
+            "the roll of `{title}` still has the old {what}. To update it: voting members edit {label} --update-rolls"
+        ));
     }
     print(&saved, out)
 }
