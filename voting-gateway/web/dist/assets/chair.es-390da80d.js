@@ -1,0 +1,1 @@
+export{default}from"./chair.en-390da80d.js"

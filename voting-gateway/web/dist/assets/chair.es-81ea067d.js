@@ -1,1 +1,0 @@
-export{default}from"./chair.en-81ea067d.js"

@@ -1,0 +1,1 @@
+export{default}from"./count.en-390da80d.js"

@@ -1,1 +1,0 @@
-export{default}from"./count.en-81ea067d.js"

@@ -1,0 +1,1 @@
+export{default}from"./decisions.en-390da80d.js"

@@ -1,1 +1,0 @@
-export{default}from"./decisions.en-81ea067d.js"

@@ -1,1 +1,0 @@
-export{default}from"./desk.en-81ea067d.js"

@@ -1,0 +1,1 @@
+export{default}from"./desk.en-390da80d.js"

@@ -1,1 +1,0 @@
-export{default}from"./erasure.en-81ea067d.js"

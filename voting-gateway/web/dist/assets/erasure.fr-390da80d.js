@@ -1,0 +1,1 @@
+export{default}from"./erasure.en-390da80d.js"

@@ -1,1 +1,0 @@
-export{default}from"./mail.en-81ea067d.js"

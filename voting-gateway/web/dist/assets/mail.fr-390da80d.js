@@ -1,0 +1,1 @@
+export{default}from"./mail.en-390da80d.js"

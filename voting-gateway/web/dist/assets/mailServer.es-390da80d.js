@@ -1,0 +1,1 @@
+export{default}from"./mailServer.en-390da80d.js"

@@ -1,1 +1,0 @@
-export{default}from"./mailServer.en-81ea067d.js"

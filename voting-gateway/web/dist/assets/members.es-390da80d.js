@@ -1,0 +1,1 @@
+export{default}from"./members.en-390da80d.js"

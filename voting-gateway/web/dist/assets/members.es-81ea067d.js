@@ -1,1 +1,0 @@
-export{default}from"./members.en-81ea067d.js"

@@ -1,0 +1,1 @@
+export{default}from"./network.en-390da80d.js"

@@ -1,1 +1,0 @@
-export{default}from"./network.en-81ea067d.js"

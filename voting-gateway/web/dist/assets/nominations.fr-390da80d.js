@@ -1,0 +1,1 @@
+export{default}from"./nominations.en-390da80d.js"

@@ -1,1 +1,0 @@
-export{default}from"./nominations.en-81ea067d.js"

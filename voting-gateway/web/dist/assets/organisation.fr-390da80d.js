@@ -1,0 +1,1 @@
+export{default}from"./organisation.en-390da80d.js"

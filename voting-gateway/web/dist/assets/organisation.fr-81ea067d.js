@@ -1,1 +1,0 @@
-export{default}from"./organisation.en-81ea067d.js"

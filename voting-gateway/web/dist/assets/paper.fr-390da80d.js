@@ -1,0 +1,1 @@
+export{default}from"./paper.en-390da80d.js"

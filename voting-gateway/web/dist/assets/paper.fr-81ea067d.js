@@ -1,1 +1,0 @@
-export{default}from"./paper.en-81ea067d.js"

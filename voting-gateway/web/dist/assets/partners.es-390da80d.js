@@ -1,0 +1,1 @@
+export{default}from"./partners.en-390da80d.js"

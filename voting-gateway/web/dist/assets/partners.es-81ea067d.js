@@ -1,1 +1,0 @@
-export{default}from"./partners.en-81ea067d.js"

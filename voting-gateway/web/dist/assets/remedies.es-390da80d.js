@@ -1,0 +1,1 @@
+export{default}from"./remedies.en-390da80d.js"

@@ -1,1 +1,0 @@
-export{default}from"./remedies.en-81ea067d.js"

@@ -1,0 +1,1 @@
+export{default}from"./start.en-390da80d.js"

@@ -1,1 +1,0 @@
-export{default}from"./start.en-81ea067d.js"

@@ -1,1 +1,0 @@
-export{default}from"./trusteeMail.en-81ea067d.js"

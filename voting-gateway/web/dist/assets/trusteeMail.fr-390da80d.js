@@ -1,0 +1,1 @@
+export{default}from"./trusteeMail.en-390da80d.js"

@@ -1,1 +1,0 @@
-import{o as e}from"./settings-DLaKLs2-.js";import{dt as t}from"./ballot-Bu0rWZ_e.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};

@@ -1,0 +1,1 @@
+export{default}from"./webhooks.en-390da80d.js"

@@ -1,1 +1,0 @@
-export{default}from"./webhooks.en-81ea067d.js"
