@@ -89,7 +89,7 @@ impl From<FileCountError> for CliError {
                 "choose another --method, or give a table with a column per candidate and scores in its cells".into()
             }
             FileCountError::Doubt { .. } => {
-                "name the columns that have candidates with --candidate-columns, or the candidates with --candidates".into()
+                "list the candidates with --candidates or, if each has a column, name those with --candidate-columns".into()
             }
             FileCountError::SeveralMarks { seats } => format!(
                 "say how many marks a ballot may have, in a file for --rules: `marks = {seats}` for one per seat, or `marks = 1` \

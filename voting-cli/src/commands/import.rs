@@ -129,7 +129,7 @@ fn to_cast(source: Source, path: &Path, limit: Option<u64>, rules: &Rules) -> Re
             PaperError::Rules(error) => error.into(),
             PaperError::DoubtfulCandidate(_) => CliError::usage(
                 error,
-                "name the columns that have candidates with --candidate-columns, or the candidates with --candidates",
+                "list the candidates with --candidates or, if each has a column, name those with --candidate-columns",
             ),
             PaperError::TooMany => CliError::usage(error, "import a part of it with --limit"),
             PaperError::Tally(_) => CliError::usage(error, "correct the numbers of ballots in the file"),

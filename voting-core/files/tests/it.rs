@@ -10,6 +10,7 @@ mod ballot_texts;
 mod count_reports;
 mod debian_tallies;
 mod dependencies;
+mod doubtful_winners;
 mod exports_under_rules;
 mod irregular_marks;
 mod label_use;

@@ -16,7 +16,7 @@ use crate::ballot_tables::formatted;
 use crate::support::{by, count_with, counter, names, notes, read_rules, read_with};
 
 /// Returns the winners and the notes, or the refusal. A bar ends a line.
-fn outcome(mut counter: FileCounter, text: &str, options: &ReadOptions) -> Result<(String, String), String> {
+pub(crate) fn outcome(mut counter: FileCounter, text: &str, options: &ReadOptions) -> Result<(String, String), String> {
     let text = text.replace('|', "\n");
     let source = counter.read("ballots.csv", text.as_bytes(), options, &Meanings::default()).map_err(|error| error.to_string())?;
     let source = counter.settle_doubts(source).map_err(|error| error.to_string())?;
@@ -27,7 +27,7 @@ fn outcome(mut counter: FileCounter, text: &str, options: &ReadOptions) -> Resul
     Ok((elected.join("; "), notes))
 }
 
-fn plain(rules: &str, text: &str) -> Result<(String, String), String> {
+pub(crate) fn plain(rules: &str, text: &str) -> Result<(String, String), String> {
     outcome(counter(rules), text, &ReadOptions::default())
 }
 
@@ -35,12 +35,12 @@ fn in_columns(columns: &[&str]) -> ReadOptions {
     ReadOptions { rank_columns: names(columns), ..ReadOptions::default() }
 }
 
-fn weighed_by(column: &str) -> ReadOptions {
+pub(crate) fn weighed_by(column: &str) -> ReadOptions {
     ReadOptions { weight_column: Some(column.to_owned()), ..ReadOptions::default() }
 }
 
 #[track_caller]
-fn assert_has(text: &str, part: &str) {
+pub(crate) fn assert_has(text: &str, part: &str) {
     assert!(text.contains(part), "{text}");
 }
 
@@ -318,7 +318,7 @@ fn the_tables_of_several_offices_are_not_one_vote() {
 #[test]
 fn rows_and_names_that_may_not_be_what_they_seem_get_a_note() {
     for (text, note) in [
-        ("Candidate,Votes|Ada,50|Bob,45|Membership,210", "`Membership` is counted as a name"),
+        ("Candidate,Votes|Ada,50|Bob,45|Membership,21", "`Membership` is counted as a name"),
         ("Candidate,Votes|Ada,40|Bob,50|,|Year,2027", "`Year` is counted as a name"),
         ("Partij;Stemmen|Rood;1204|Blauw;880|Blanco;12|Kiesdeler;728", "`Kiesdeler` is counted as a name"),
         ("Candidate,Votes|Ada,20|Bob,18|Want of official mark,3", "`Want of official mark` is counted as a name"),
@@ -416,10 +416,9 @@ fn the_votes_of_a_list_are_not_multiplied_by_its_people() {
 
 #[test]
 fn a_row_that_repeats_other_votes_is_refused_or_named() {
-    for (rows, name) in [
-        ("Ada,50|Bob,45|Übertrag,95|Cyd,20|Dan,9", "Übertrag"),
-        ("Red,300|Pink,200|Blue,280|Navy,100|Alliance,380|Green,90", "Alliance"),
-    ] {
+    for (rows, name) in
+        [("Ada,50|Bob,45|Saldo,95|Cyd,20|Dan,9", "Saldo"), ("Red,300|Pink,200|Blue,280|Navy,100|Alliance,380|Green,90", "Alliance")]
+    {
         let note = format!("`{name}` is counted as a name, but has as many votes as several rows directly above it");
         assert_has(&plain("", &format!("Candidate,Votes|{rows}")).unwrap().1, &note);
     }
@@ -517,7 +516,7 @@ fn a_row_that_may_be_a_name_or_repeat_other_votes_gets_a_note() {
     for (text, name) in [
         ("Partei,Stimmen|Rot,500|Davon Briefwahl,320|Blau,300", "Davon Briefwahl"),
         ("Party,Votes|Red,500|Blue,300|Want of Official Mark,3", "Want of Official Mark"),
-        ("Candidate,Votes|Ada Lark,50|Bob Moor,45|Carried Forward,95|Cyd Fox,20", "Carried Forward"),
+        ("Candidate,Votes|Ada Lark,50|Bob Moor,45|Carried Forward,95|Cyd Fox,120", "Carried Forward"),
     ] {
         assert_has(&plain("", text).unwrap().1, &format!("`{name}` is counted as a name"));
     }
@@ -678,7 +677,7 @@ fn the_advice_on_a_column_of_choices_does_not_lose_the_shares() {
 
 #[test]
 fn the_voters_weights_do_not_stand_as_a_candidate() {
-    for (rules, heading) in [("", "Shares"), ("", "Units"), ("method = 'score'", "Shares")] {
+    for (rules, heading) in [("", "Shares"), ("", "Berths"), ("method = 'score'", "Shares")] {
         let text = format!("Voter,Ada,Bob,{heading}|k,1,2,19|m,2,1,5|e,2,1,4");
         assert_has(&plain(rules, &text).unwrap_err(), "could be a candidate, or have the voters' weights");
     }
@@ -694,35 +693,35 @@ fn the_voters_weights_do_not_stand_as_a_candidate() {
 #[test]
 fn weights_are_no_scores_and_no_ticks() {
     for (rules, text) in [
-        ("method = 'score'", "Voter,Ada,Bob,Units|k,5,1,60|m,2,4,15|e,2,4,20"),
-        ("method = 'score'", "Voter,Ada,Bob,Units|k,50,10,600|m,20,40,150|e,20,40,20"),
-        ("method = 'score'", "Voter,Ada,Bob,Units|k,55,1,60|m,2,4,15|e,2,4,20"),
-        ("method = 'score'", "Voter,Ada,Bob,Units|k,6,0,20|m,3,3,20|e,2,4,20|f,2,4,15"),
-        ("method = 'score'", "Voter,Bob,Ada,Cyd,Units|a,60,30,10,12|b,70,20,10,25|c,50,25,25,8|d,0,90,10,95|e,10,80,10,90"),
-        ("method = 'approval'", "Voter,Bob,Ada,Cyd,Units|a,1,0,0,1|b,1,0,1,1|c,1,0,0,1|d,0,1,0,5|e,0,1,0,1"),
-        ("method = 'approval'", "Voter,Bob,Ada,Cyd,Units|a,x,,,1|b,x,,x,1|c,x,,,2|d,,x,,6|e,,x,x,1"),
-        ("method = 'approval'", "Voter,Ada,Bob,Units|k,1,0,7|m,0,1,2|e,0,1,1"),
-        ("method = 'approval'", "Voter,Ada,Bob,Units|k,x,,60|m,,x,15|e,,x,20"),
-        ("method = 'approval'", "Voter,Ada,Bob,Units|k,x,,7|m,,x,2|e,,x,1"),
+        ("method = 'score'", "Voter,Ada,Bob,Berths|k,5,1,60|m,2,4,15|e,2,4,20"),
+        ("method = 'score'", "Voter,Ada,Bob,Berths|k,50,10,600|m,20,40,150|e,20,40,20"),
+        ("method = 'score'", "Voter,Ada,Bob,Berths|k,55,1,60|m,2,4,15|e,2,4,20"),
+        ("method = 'score'", "Voter,Ada,Bob,Berths|k,6,0,20|m,3,3,20|e,2,4,20|f,2,4,15"),
+        ("method = 'score'", "Voter,Bob,Ada,Cyd,Berths|a,60,30,10,12|b,70,20,10,25|c,50,25,25,8|d,0,90,10,95|e,10,80,10,90"),
+        ("method = 'approval'", "Voter,Bob,Ada,Cyd,Berths|a,1,0,0,1|b,1,0,1,1|c,1,0,0,1|d,0,1,0,5|e,0,1,0,1"),
+        ("method = 'approval'", "Voter,Bob,Ada,Cyd,Berths|a,x,,,1|b,x,,x,1|c,x,,,2|d,,x,,6|e,,x,x,1"),
+        ("method = 'approval'", "Voter,Ada,Bob,Berths|k,1,0,7|m,0,1,2|e,0,1,1"),
+        ("method = 'approval'", "Voter,Ada,Bob,Berths|k,x,,60|m,,x,15|e,,x,20"),
+        ("method = 'approval'", "Voter,Ada,Bob,Berths|k,x,,7|m,,x,2|e,,x,1"),
     ] {
-        assert_has(&plain(rules, text).unwrap_err(), "`Units` could be a candidate, or have the voters' weights");
-        assert_eq!(outcome(counter(rules), text, &weighed_by("Units")).unwrap().0, "Ada");
+        assert_has(&plain(rules, text).unwrap_err(), "`Berths` could be a candidate, or have the voters' weights");
+        assert_eq!(outcome(counter(rules), text, &weighed_by("Berths")).unwrap().0, "Ada");
     }
 }
 
 #[test]
 fn a_weighted_count_does_not_take_the_weights_for_a_candidate() {
-    let text = "Voter,Ada,Bob,Units|k,5,1,7|m,2,4,2|e,2,4,1";
+    let text = "Voter,Ada,Bob,Berths|k,5,1,7|m,2,4,2|e,2,4,1";
     let weighted = || FileCounter::new(Rules { is_weighted: true, ..Rules::of(Score) }, read_rules(""));
     assert_has(&outcome(weighted(), text, &ReadOptions::default()).unwrap_err(), "no column is known to have the weights");
-    assert_eq!(outcome(weighted(), text, &weighed_by("Units")).unwrap().0, "Ada");
+    assert_eq!(outcome(weighted(), text, &weighed_by("Berths")).unwrap().0, "Ada");
     let german = "Voter;Ada;Bob;Cyd;Stimmgewicht|a;1;2;3;1|b;1;3;2;1|c;1;2;3;2|d;3;1;2;6";
     assert_has(&plain("method = 'schulze'", german).unwrap_err(), "`Stimmgewicht` could be a candidate");
 }
 
 #[test]
 fn a_column_that_may_be_metadata_neither_hides_weights_nor_makes_any() {
-    for text in ["Voter,Ada,Bob,Units,Area|k,5,1,60,80|m,2,4,15,30|e,2,4,20,45", "Voter,Ada,Ward,Shares|k,5,1,6|m,2,4,8|e,2,4,9"] {
+    for text in ["Voter,Ada,Bob,Berths,Area|k,5,1,60,80|m,2,4,15,30|e,2,4,20,45", "Voter,Ada,Ward,Shares|k,5,1,6|m,2,4,8|e,2,4,9"] {
         assert_has(&plain("method = 'score'", text).unwrap_err(), "could be a candidate, or have the voters' weights");
     }
     let scores = ballots::read(&mut Cursor::new("Town hall,School,Café\n5,0,3\n4,5,1\n0,3,2"), &ReadOptions::default());
@@ -750,15 +749,15 @@ fn a_landslide_in_scores_is_counted() {
 fn scores_far_above_all_others_get_a_note() {
     let noted = |text| plain("method = 'score'", text).unwrap().1;
     assert_has(&noted("Voter,Ada,Bob,Cyd|k,5,1,44|m,2,4,3|e,5,4,2"), "the numbers for `Cyd` go up to 44, but all others only to 5");
-    assert_has(&noted("Voter,Ada,Bob,Units,Acres|k,5,1,60,80|m,2,4,15,30|e,2,4,20,45"), "`Units`, `Acres` go up to 80");
-    assert_has(&noted("Ada,Bob,Units|5,1,60|2,4,15|2,4,20"), "`Units` go up to 60");
+    assert_has(&noted("Voter,Ada,Bob,Berths,Sheep|k,5,1,60,80|m,2,4,15,30|e,2,4,20,45"), "`Berths`, `Sheep` go up to 80");
+    assert_has(&noted("Ada,Bob,Berths|5,1,60|2,4,15|2,4,20"), "`Berths` go up to 60");
     for text in ["Voter,Ada,Bob,Cyd|k,5,1,9|m,2,4,10|e,2,4,8", "Voter,Ada,Bob,Cyd|k,50,1,90|m,20,40,70|e,2,4,80"] {
         assert!(!noted(text).contains("go up to"), "{text}");
     }
-    let text = "Voter,Ada,Bob,Units\nk,2,1,60\nm,1,2,8\ne,1,2,7";
+    let text = "Voter,Ada,Bob,Berths\nk,2,1,60\nm,1,2,8\ne,1,2,7";
     let highest = Meanings::default().with_best(Some(ballots::Best::Highest));
     let source = counter("method = 'borda'").read("ballots.csv", text.as_bytes(), &ReadOptions::default(), &highest).unwrap();
-    assert_has(&notes(&source.file), "`Units` go up to 60");
+    assert_has(&notes(&source.file), "`Berths` go up to 60");
 }
 
 #[test]

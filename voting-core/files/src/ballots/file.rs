@@ -38,7 +38,7 @@ pub struct BallotFile {
     pub said: Vec<(Setting, String)>,
 }
 
-/// A column that may be a candidate or other data, such as a table number. The user must decide if it changes the winners.
+/// A column or row that may be a candidate or other data, such as a table number. The user must decide if it changes the winners.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Doubt {
     /// Its index among the candidates.

@@ -55,9 +55,9 @@ use input::Input;
 pub(crate) use irregular::is_pool;
 #[cfg(feature = "reports")]
 pub(crate) use non_votes::has_non_votes;
-#[cfg(feature = "reports")]
-pub(crate) use table::may_be_a_summary;
 pub(crate) use table::{Account, check_formatting, people};
+#[cfg(feature = "reports")]
+pub(crate) use table::{may_be_a_summary, may_be_no_ballot};
 
 /// A text format's detector and reader.
 type TextFormat = (fn(&str) -> bool, fn(&mut dyn BufRead, &ReadOptions) -> Result<BallotFile, ReadError>);

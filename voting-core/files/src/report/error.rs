@@ -23,10 +23,10 @@ pub enum FileCountError {
         /// The method.
         method: CountMethodId,
     },
-    /// The winners depend on whether some columns are candidates.
+    /// The winners depend on whether some columns or rows are candidates.
     #[error("is `{}` a candidate? With it {} would be elected, without it {}", .columns.join("`, `"), who(.with), who(.without))]
     Doubt {
-        /// The headings of those columns.
+        /// Their headings or labels.
         columns: Vec<String>,
         /// The winners if they are candidates.
         with: Vec<String>,
@@ -107,7 +107,7 @@ impl FileCountError {
                 );
             }
             Self::NoScores { .. } => "choose another method, or give a table with a column per candidate and scores in its cells",
-            Self::Doubt { .. } => "name the columns that have candidates, or list the candidates",
+            Self::Doubt { .. } => "list the candidates, or name their columns if each has one",
             Self::AgainstAll => {
                 "delete the rows of those who abstained, and take the majority of all ballots, as with \
                  `--majority more-than-1/2 --majority-of with-abstentions`"

@@ -6,10 +6,10 @@
 use std::collections::{BTreeSet, HashSet};
 
 use super::MAX_ITEMS_IN_NOTE;
-use super::vocabulary::folded;
+use super::vocabulary::{folded, says_absent};
 use crate::ballots::answers::side;
 use crate::ballots::names::differ_by_one_letter;
-use crate::ballots::{Note, ReadError};
+use crate::ballots::{BallotFile, Doubt, Note, ReadError};
 use crate::blt::clip;
 
 /// What has become of the columns and rows of one table.
@@ -26,6 +26,8 @@ pub(crate) struct Account {
     demanded: Vec<(usize, ReadError)>,
     /// The user's candidates, folded.
     listed: HashSet<String>,
+    /// The names that are counted but may be no candidate's, folded.
+    doubted: HashSet<String>,
 }
 
 #[cfg_attr(not(feature = "reports"), allow(dead_code, reason = "only the counter demands columns"))]
@@ -52,6 +54,25 @@ impl Account {
         let words = format!(" {text} ");
         let is_meant = |name: &String| words.contains(&format!(" {name} ")) || differ_by_one_letter(&text, name);
         self.listed.contains(&text) || side(cell).is_some() || self.listed.iter().any(is_meant)
+    }
+
+    /// Records folded names that may be no candidate's.
+    pub(super) fn doubt(&mut self, names: &HashSet<String>) {
+        self.doubted.extend(names.iter().cloned());
+    }
+
+    /// Marks the candidates that may be figures, or people who did not vote, so that the file is counted with and without them.
+    pub(super) fn add_doubts(&mut self, file: &mut BallotFile) {
+        for (option, name) in (0..).zip(&file.candidates) {
+            let is_absent = says_absent(name);
+            if is_absent {
+                self.remark(format!("`{name}` is counted as an answer; if it means people who did not vote, list the candidates"));
+            }
+            let is_marked = file.doubts.iter().any(|doubt| doubt.option == option);
+            if !is_marked && (is_absent || self.doubted.contains(&folded(name))) {
+                file.doubts.push(Doubt { option, stands_usually: true });
+            }
+        }
     }
 
     /// Records a column that could change the result if it stayed unread.

@@ -96,6 +96,12 @@ pub(crate) fn may_be_a_summary(name: &str) -> bool {
     subtotals::is_summary(name) || super::words::speaks_of_ballots(name) || super::words::speaks_of_spoiling(name)
 }
 
+/// Whether a ballot for this doubtful name alone would be none at all if it is no candidate, instead of a blank one.
+#[cfg(feature = "reports")]
+pub(crate) fn may_be_no_ballot(name: &str, format: Format) -> bool {
+    format == Format::CsvTotals || vocabulary::says_absent(name)
+}
+
 fn read_by(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions, meanings: &Meanings) -> Result<BallotFile, ReadError> {
     let mut account = Account::new(plan.headings.iter().map(String::as_str)).with_candidates(&options.candidates);
     account.use_columns(|column, _| plan.layout.uses(column) || plan.weight == Some(column));
@@ -125,6 +131,9 @@ fn read_by(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions, meanin
         }
     };
     file.notes.extend(ballots.duplicate_notes());
+    if options.candidates.is_empty() && options.candidate_columns.is_empty() {
+        account.add_doubts(&mut file);
+    }
     account.close(&mut file.notes);
     file.notes.splice(..0, plan.notes.clone());
     file.seats = file.seats.or(plan.seats);

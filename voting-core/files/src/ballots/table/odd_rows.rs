@@ -14,7 +14,7 @@ use crate::blt::clip;
 
 /// Words that are more likely in the label of a figure than in a name.
 const FIGURE_WORDS: &str = "members membership attending attendance entitled eligible roll cast seats vacancies needed required \
-                            unmarked unsigned uncertainty mitglieder";
+                            unmarked unsigned uncertainty mitglieder carried brought übertrag";
 /// The longer words that a person's name has in lower case.
 const PARTICLES: &str = "della delle degli dalla bint binti vander vanden";
 /// How the label of a part of another row begins.
@@ -53,6 +53,8 @@ pub(super) struct OddNames {
     begins_with_phrase: Option<bool>,
     /// The line and label of the first such rows.
     pub(super) found: Vec<(u64, String)>,
+    /// The labels whose own words make them odd, folded. Real names stand apart too often for that to stop a count.
+    pub(super) doubted: HashSet<String>,
 }
 
 impl OddNames {
@@ -70,11 +72,18 @@ impl OddNames {
         let is_a_poll = *self.begins_with_phrase.get_or_insert(is_phrase);
         let text = folded(entry.name);
         let has_odd_words = has_word(&text, FIGURE_WORDS) || has_word(&text, OBJECTIONS) || text.contains("official mark");
+        let reads_oddly = has_odd_words || (is_phrase && !is_a_poll);
         // Where the first cell has a party or a place, an empty line may only separate those.
         let is_apart = entry.line > self.end_of_names && entry.other.is_empty();
-        let is_odd = is_apart || has_odd_words || (is_phrase && !is_a_poll) || (may_be_a_part(&text) && !is_first);
-        if is_odd && entry.list.is_empty() && self.found.len() <= MAX_NOTES {
+        let is_odd = is_apart || reads_oddly || (may_be_a_part(&text) && !is_first);
+        if !is_odd || !entry.list.is_empty() {
+            return;
+        }
+        if self.found.len() <= MAX_NOTES {
             self.found.push((entry.line, clip(entry.name)));
+        }
+        if reads_oddly && self.doubted.len() < MAX_LABELS {
+            self.doubted.insert(text);
         }
     }
 }

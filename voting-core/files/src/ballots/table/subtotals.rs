@@ -514,6 +514,7 @@ impl Subtotals {
         if let Some((line, label)) = self.figures.iter().find(|(_, label)| !is_a_motion || side_of(label).is_none()) {
             return Err(self.refusal(*line, name_or_figure(label)));
         }
+        account.doubt(&self.odd_names.doubted);
         for (line, name) in &self.odd_names.found {
             doubts.push(format!(
                 "line {line}: `{name}` is counted as a name; if it is a figure about the whole vote, or somebody who no longer stands, \

@@ -135,6 +135,33 @@ const WEIGHTS: &[&str] = &[
     "schede",
     "aantal",
 ];
+/// Headings above what a voter owns, which often is their weight. Somebody may also be called so.
+const HOLDINGS: &[&str] = &[
+    "units",
+    "holding",
+    "holdings",
+    "shareholding",
+    "lots",
+    "acres",
+    "entitlement",
+    "entitlements",
+    "unit entitlement",
+    "lot entitlement",
+    "voting power",
+    "voting rights",
+    "voting weight",
+    "weighting",
+    "weights",
+    "einheiten",
+    "aktien",
+    "stimmrechte",
+    "gewichtung",
+    "tantièmes",
+    "millièmes",
+    "acciones",
+    "participaciones",
+];
+
 const NUMBERS: &[&str] = &["number", "n", "numero", "número", "numéro"];
 const SUMS: &[&str] = &[
     "total",
@@ -707,6 +734,13 @@ pub(super) fn is_remainder(label: &str) -> bool {
 /// Whether a heading says that each row is a voter with a weight, rather than somebody's total.
 pub(super) fn names_a_weight(heading: &str) -> bool {
     matches!(folded(heading).as_str(), "weight" | "gewicht" | "poids" | "peso")
+}
+
+/// Whether a heading speaks of what a voter owns: `Units`, `No. of lots`.
+pub(super) fn names_a_holding(heading: &str) -> bool {
+    let text = folded(&without_remarks(heading));
+    let owned = ["number of ", "no of ", "anzahl "].iter().find_map(|start| text.strip_prefix(start));
+    HOLDINGS.contains(&owned.unwrap_or(&text))
 }
 
 /// Whether a heading says that its column has a place in an order. `Vote 2` and `Choice 2` may be one of several equal votes.

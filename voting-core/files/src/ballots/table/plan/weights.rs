@@ -8,7 +8,8 @@ use voting_count::{CountMethodId, MAX_SCORE};
 use super::super::cells::whole;
 use super::super::people::names_a_station;
 use super::super::scale::SHORT_SCALE;
-use super::super::vocabulary::{Heading, VOTES, ends_like_a_share, folded, names_a_weight};
+use super::super::sheet::Row;
+use super::super::vocabulary::{Heading, VOTES, ends_like_a_share, folded, names_a_holding, names_a_weight};
 use super::{Column, ColumnStats, Layout, Table, distinct};
 use crate::ballots::names::is_read_as;
 use crate::ballots::{Advice, Note, ReadError, Reason, Setting, listed};
@@ -162,7 +163,7 @@ impl Table<'_> {
         (is_named || (has_unit && self.kinds[column] != Heading::Metadata)) && self.varies(column)
     }
 
-    /// Finds the only one of the candidates' columns that is called like shares, or whose numbers do not fit the ballot.
+    /// Finds the one among the candidates' columns that is called like weights, or whose numbers do not fit the ballot.
     fn weights_among(&self, columns: &[Column]) -> Option<usize> {
         let is_approval = self.options.method.is_some_and(CountMethodId::counts_approvals);
         let is_ticked = |stats: ColumnStats| stats.numbers > stats.digits || (is_approval && stats.least == 0);
@@ -185,9 +186,20 @@ impl Table<'_> {
             let all: Vec<&Column> = columns.iter().collect();
             self.only_odd(&all, columns.len() as u64).filter(|column| !column.is_doubtful)
         };
-        let column = by_numbers.or_else(|| self.only_odd(&suspects, u64::MAX))?;
+        let by_heading = columns.iter().find(|column| self.options.candidates.is_empty() && self.has_holdings(column, columns));
+        let column = by_numbers.or_else(|| self.only_odd(&suspects, u64::MAX)).or(by_heading)?;
         let is_listed = self.options.candidates.iter().any(|name| is_read_as(name, &column.name));
         (columns.len() > 2 && !is_listed).then_some(column.at)
+    }
+
+    /// Whether a column is called like weights and could have them. It has none if it takes a rank of its own in every row.
+    fn has_holdings(&self, column: &Column, columns: &[Column]) -> bool {
+        if !names_a_holding(&column.name) || !self.could_weigh(column.at) {
+            return false;
+        }
+        let has_own_rank = |row: &&Row| columns.iter().filter(|other| row.cell(other.at) == row.cell(column.at)).count() == 1;
+        let are_ranks = !self.has_scale && self.stats(column.at).most <= columns.len() as u64;
+        !(are_ranks && self.rows.iter().all(has_own_rank))
     }
 
     /// Returns the only column that has shares or numbers above `top`, if it has shares or those numbers are most of it.

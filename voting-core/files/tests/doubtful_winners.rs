@@ -1,0 +1,86 @@
+//! A name that may be nobody's is counted with a note, but it never wins until the user has listed the candidates.
+
+use voting_ballot_files::{FileCounter, ReadOptions};
+use voting_count::CountMethodId::Plurality;
+use voting_count::{Rules, Thresholds};
+
+use crate::single_ballots::{assert_has, outcome, plain, weighed_by};
+use crate::support::{counter, names, read_rules};
+
+fn listing(candidates: &[&str]) -> ReadOptions {
+    ReadOptions { candidates: names(candidates), ..ReadOptions::default() }
+}
+
+#[test]
+fn neither_a_figure_nor_the_absent_are_elected() {
+    for (text, name) in [
+        ("Voter,Choice|a,Ada|b,Absent|c,Absent|d,Bob|e,Ada|f,Absent", "Absent"),
+        ("Name,Vote,Weight|Ann,Ada,3|Ben,Did not vote,9|Cy,Bob,2", "Did not vote"),
+        ("Voter,rank1,rank2|a,Ada,Bob|b,Abwesend,|c,Abwesend,|d,Abwesend,|e,Ada,Bob", "Abwesend"),
+        ("Member,Ada,Bob,Absent|a,x,,|b,,,x|c,,,x|d,,x,|e,x,,|f,,,x", "Absent"),
+        ("Candidate,Votes|Ada,10|Bob,7|Carried forward,30", "Carried forward"),
+        ("Party,Votes|Ada,10|Bob,7|Brought Forward,30", "Brought Forward"),
+        ("Partei;Stimmen|Ada;10|Bob;7|Übertrag;30", "Übertrag"),
+        ("Candidate,Votes|Ada,50|Bob,45|Übertrag,95|Cyd,20|Dan,9", "Übertrag"),
+        ("Candidate,Votes|Cyd (withdrawn),9|Ada,5|Bob,2", "Cyd (withdrawn)"),
+        ("Candidate,Votes|Ada,50|Bob,45|Membership,210", "Membership"),
+        ("Candidate,Votes|Ada,20|Bob,18|Arrived after the deadline,23", "Arrived after the deadline"),
+    ] {
+        assert_has(&plain("", text).unwrap_err(), &format!("is `{name}` a candidate?"));
+        assert_eq!(outcome(counter(""), text, &listing(&["Ada", "Bob"])).unwrap().0, "Ada", "{text}");
+        assert_eq!(outcome(counter(""), text, &listing(&["Ada", "Bob", name])).unwrap().0, name, "{text}");
+    }
+}
+
+#[test]
+fn the_absent_get_a_note_where_they_change_nothing() {
+    let (elected, notes) = plain("", "Voter,Choice|a,Ada|b,Absent|c,Ada|d,Bob").unwrap();
+    assert_eq!(elected, "Ada");
+    assert_has(&notes, "`Absent` is counted as an answer");
+}
+
+#[test]
+fn the_absent_do_not_make_up_a_quorum() {
+    let thresholds = Thresholds { quorum_percent: 60, ..Thresholds::default() };
+    let quorate = || FileCounter::new(Rules { thresholds, roll: Some(6), ..Rules::of(Plurality) }, read_rules(""));
+    for text in ["Voter,Choice|a,Ada|b,Absent|c,Ada|d,Bob", "Candidate,Votes|Ada,2|Bob,1|Members attending,1"] {
+        assert_has(&outcome(quorate(), text, &ReadOptions::default()).unwrap_err(), "without it nobody");
+    }
+}
+
+#[test]
+fn the_absent_do_not_win_because_the_others_have_tied() {
+    let refusal = plain("ties = ['person']", "Voter,Choice|a,Ada|b,Absent|c,Absent|d,Bob").unwrap_err();
+    assert_has(&refusal, "is `Absent` a candidate?");
+}
+
+#[test]
+fn an_empty_row_casts_no_doubt_on_a_winner() {
+    assert_eq!(plain("", "Candidate,Votes|Ada,40|,|Bob,50|Cyd,3").unwrap().0, "Bob");
+}
+
+#[test]
+fn a_heading_gives_away_weights_that_look_like_votes() {
+    for heading in ["Units", "Holding", "No. of lots", "Voting power", "Einheiten", "Tantièmes"] {
+        for (rules, text) in [
+            ("method = 'score'", format!("Voter,Ada,Bob,{heading}|k,5,1,5|m,2,4,1|e,2,4,2")),
+            ("method = 'score'", format!("Ada,Bob,{heading}|5,1,60|2,4,15|2,4,20")),
+            ("method = 'instant-runoff'", format!("Voter,Ada,Bob,{heading}|k,1,2,3|m,2,1,1|e,2,1,1")),
+        ] {
+            assert_has(
+                &plain(rules, &text).unwrap_err(),
+                &format!("`{heading}` could be a candidate, or have the voters' weights"),
+            );
+            assert_eq!(outcome(counter(rules), &text, &weighed_by(heading)).unwrap().0, "Ada", "{text}");
+        }
+    }
+}
+
+#[test]
+fn somebody_may_be_called_like_weights() {
+    let score = || counter("method = 'score'");
+    let text = "Ada,Bob,Holding|5,1,5|2,4,5|2,4,4";
+    assert_eq!(outcome(score(), text, &listing(&["Ada", "Bob", "Holding"])).unwrap().0, "Holding");
+    assert_eq!(outcome(score(), &text.replace("Holding", "Cyd Holding"), &ReadOptions::default()).unwrap().0, "Cyd Holding");
+    assert_eq!(plain("method = 'instant-runoff'", "Ada,Bob,Holding|2,3,1|3,2,1|1,2,3").unwrap().0, "Holding");
+}
