@@ -130,6 +130,16 @@ fn a_number_that_passes_on_in_two_steps_gets_a_new_link() {
     assert!(!exported.contains("Sam Fox"), "{exported}");
     admin.line("members edit 1 --update-rolls").exits(0).says("their link was replaced");
     assert_ne!(link(), of_sam);
+
+    // A new link between the two steps does not make the entry the next holder's.
+    admin.line("members edit 2 --email kim@example.org --update-rolls").exits(0);
+    admin.line("members code 2 --election Board --new-link").exits(0);
+    admin.run(&["members", "edit", "2", "--name", "Kim Roe"]).exits(0).says("still has the old name. To update it");
+    let exported = admin.json(&["members", "export", "2"]).to_string();
+    assert!(!exported.contains("Ben Ott"), "{exported}");
+    admin.line("members edit 2 --update-rolls").exits(0).says("has the new name now");
+    let exported = admin.json(&["members", "export", "2"]).to_string();
+    assert!(exported.contains("Board"), "{exported}");
 }
 
 #[test]

@@ -34,6 +34,9 @@ pub struct LinkOrigin {
     /// The details that the link was made for, once they have changed.
     #[serde(skip_serializing_if = "is_default")]
     made_for: Option<Details>,
+    /// Whether the entry had this name at another address before its link was replaced, which `made_for` no longer shows.
+    #[serde(skip_serializing_if = "is_default")]
+    name_is_older: bool,
 }
 
 /// Short hashes of a name and an address. They show a change without keeping what was corrected.
@@ -148,6 +151,7 @@ impl Voter {
     /// Gives the entry a new link. The old one's key goes on voting unless it [is revoked](crate::roll::Rolls::revoke_key), which a
     /// repair of the roll leaves out on purpose.
     pub fn renew_link(&mut self) {
+        self.origin.name_is_older |= self.has_moved();
         self.link = self.link.saturating_add(1);
         self.origin.renew();
     }
@@ -162,10 +166,11 @@ impl Voter {
 
     /// Like [`Self::with_new_link`], for the roll of a replacement election, where it stays the same person's.
     pub(in crate::roll) fn carried_over(self) -> Self {
-        let LinkOrigin { person, made_for, .. } = self.origin;
+        let LinkOrigin { person, made_for, name_is_older, .. } = self.origin;
         let mut voter = self.with_new_link();
         voter.origin.person = person;
         voter.origin.made_for = made_for;
+        voter.origin.name_is_older = name_is_older;
         voter
     }
 
@@ -177,8 +182,12 @@ impl Voter {
     /// Renews the link if the name and the address have both changed since it was made. Call it after every change of either.
     pub(in crate::roll) fn renew_link_if_passed_on(&mut self, before: &Self) {
         let is_untouched = self.name == before.name && self.link_address() == before.link_address();
-        if !is_untouched && self.origin.passes_on(before.details(), self.details()) {
+        let has_passed_on = !is_untouched && self.origin.passes_on(before.details(), self.details());
+        if has_passed_on {
             self.renew_link();
+        }
+        if has_passed_on || !may_be_rewritten(&before.name, &self.name) {
+            self.origin.name_is_older = false;
         }
     }
 
@@ -203,9 +212,10 @@ impl Voter {
         self.is_passing_to(other) || !may_be_one_person(&self.name, &other.name, self.fingerprint().zip(other.fingerprint()))
     }
 
-    /// Whether this entry has got the address of its next holder, but still has the name and the link of the last.
+    /// Whether this entry has got the address of its next holder, but still has the name of the last.
     pub fn is_passing_to(&self, next: &Self) -> bool {
-        self.has_moved() && self.link_address() == next.link_address() && !may_be_rewritten(&self.name, &next.name)
+        let has_moved = self.has_moved() || self.origin.name_is_older;
+        has_moved && self.link_address() == next.link_address() && !may_be_rewritten(&self.name, &next.name)
     }
 
     pub(in crate::roll) fn details(&self) -> Option<Details> {
@@ -275,6 +285,27 @@ mod tests {
         assert!(keeps_link(&by_letter, &[name]));
         assert!(!keeps_link(&by_letter, &[name, [None, None, Some("Flat 4")]]));
         assert!(keeps_link(&Voter::new("3"), &[[Some("Ann Lee"), Some("ann@example.org"), None]]), "nobody had the entry");
+    }
+
+    #[test]
+    fn a_new_link_does_not_hide_that_an_entry_is_passing_on() {
+        let buyer = Voter { name: "Ben Ott".to_owned(), email: Some("ben@example.org".to_owned()), ..seller() };
+        let new_link = Correction { has_new_link: true, ..Correction::default() };
+        assert!(!new_link.applied(&seller()).unwrap().is_stranger_to(&Voter { name: "Ann Ott".to_owned(), ..seller() }));
+
+        let moved = Correction { email: buyer.email.clone(), ..new_link.clone() }.applied(&seller()).unwrap();
+        let stored: Voter = serde_json::from_slice(&serde_json::to_vec(&moved).unwrap()).unwrap();
+        for entry in [new_link.applied(&stored).unwrap(), stored.clone().carried_over(), stored.clone()] {
+            assert!(entry.is_stranger_to(&buyer));
+            assert!(!entry.is_stranger_to(&Voter { name: "Ann Lee".to_owned(), ..buyer.clone() }));
+        }
+
+        let renamed = Correction { name: Some(buyer.name.clone()), ..Correction::default() }.applied(&stored).unwrap();
+        assert!(renamed.has_link_of(&stored), "that link went to the buyer");
+        let name_first = Correction { name: Some(buyer.name.clone()), ..Correction::default() }.applied(&seller()).unwrap();
+        let passed_on = Correction { email: buyer.email.clone(), ..Correction::default() }.applied(&name_first).unwrap();
+        let married = Voter { name: "Ben Lee".to_owned(), ..buyer };
+        assert!(!renamed.is_stranger_to(&married) && !passed_on.is_stranger_to(&married));
     }
 
     #[test]
