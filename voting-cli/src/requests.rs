@@ -16,6 +16,8 @@ const ASKED: &str = "asked";
 const AGREED: &str = "agreed";
 /// The state of a withdrawal that has taken effect.
 const LEFT_OUT: &str = "left-out";
+/// What a command could not check if the requests cannot be read.
+pub(crate) const UNANSWERED_WITHDRAWAL: &str = "whether a request to withdraw a candidate is unanswered";
 
 /// Says who can agree to a request that has just been made.
 pub(crate) fn note_who_can_agree(id: ElectionId, out: &Output) {
@@ -46,7 +48,12 @@ pub(crate) async fn warn_of_unanswered(election: &Election, out: &Output) -> boo
 /// Such a request can be granted until the count. So every command that can finish a count, cancel a vote or decide it without a
 /// ballot calls this first, and so does one that publishes a result.
 pub(crate) async fn warn_of_unanswered_withdrawal(election: &Election, out: &Output) -> bool {
-    let Ok(all) = election.withdrawals_full().await else { return false };
+    let answer = election.withdrawals_full().await;
+    // A teller may not read the requests, and an older gateway has none.
+    if answer.as_ref().is_err_and(|error| !error.is_transient()) {
+        return false;
+    }
+    let Some(all) = out.checked(UNANSWERED_WITHDRAWAL, answer) else { return false };
     if !all.requests.iter().any(|request| is_pending(request, &all.requests)) {
         return false;
     }

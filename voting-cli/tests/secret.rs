@@ -50,6 +50,8 @@ fn rankings_are_secret_by_default_and_can_be_withdrawn_from_and_exported() {
     // A plain repetition would publish the held result, if the request had arrived.
     let relay = Relay::to(&server.url);
     let cut_off = Person::signed_in_at(&relay.url, SECRETARY, PASSWORD);
+    relay.follow(Rule::CutAt { text: "/withdrawals", after: 0 });
+    cut_off.line("elections close Board").says("could not check whether a request to withdraw a candidate is unanswered");
     relay.follow(Rule::CutAt { text: "/close", after: 0 });
     cut_off.line("elections close Board").exits(6).says("again with --hold-revealing");
 

@@ -27,7 +27,7 @@ use crate::exit::{CliError, Exit, Result};
 use crate::keys::key_file_error;
 use crate::naming::{readable, resolve};
 use crate::output::{Output, fields, table};
-use crate::requests::warn_before_counting;
+use crate::requests::{UNANSWERED_WITHDRAWAL, warn_before_counting};
 use crate::signals::stop_requested;
 use crate::{bundle, state};
 
@@ -357,7 +357,7 @@ async fn decrypt(args: &DecryptArgs, context: &Context) -> Result<()> {
         Some(danger) => return Err(danger.into()),
         None => {}
     }
-    let secrecy = out.checked("whether a request to withdraw a candidate is unanswered", client.secrecy_full(id).await);
+    let secrecy = out.checked(UNANSWERED_WITHDRAWAL, client.secrecy_full(id).await);
     if secrecy.is_some_and(|secrecy| secrecy.withdrawal_pending == Some(true)) {
         warn_before_counting(out);
     }
