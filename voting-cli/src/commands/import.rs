@@ -127,10 +127,7 @@ fn to_cast(source: Source, path: &Path, limit: Option<u64>, rules: &Rules) -> Re
         let error = match error {
             PaperError::Unreadable(error) => return error.into(),
             PaperError::Rules(error) => error.into(),
-            PaperError::DoubtfulCandidate(_) => CliError::usage(
-                error,
-                "list the candidates with --candidates or, if each has a column, name those with --candidate-columns",
-            ),
+            PaperError::DoubtfulCandidate(_) => CliError::usage(error, "list the candidates with --candidates"),
             PaperError::TooMany => CliError::usage(error, "import a part of it with --limit"),
             PaperError::Tally(_) => CliError::usage(error, "correct the numbers of ballots in the file"),
             PaperError::Empty => CliError::usage(error, "check that it is the right file"),

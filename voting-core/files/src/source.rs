@@ -19,7 +19,7 @@ const MAX_FILE_BYTES: u64 = 1024 * 1024 * 1024;
 /// [`BallotFile::notes_for_count`] says what the reader skipped or assumed. [`Source::open`] takes options for a file that is ambiguous.
 ///
 /// # Errors
-/// [`OpenError`], also if a column may or may not be a candidate.
+/// [`OpenError`], also if a column or a name may or may not be a candidate.
 pub fn read(path: impl AsRef<Path>) -> Result<Source, OpenError> {
     let path = path.as_ref();
     let source = Source::open(path, &ReadOptions::default())?;

@@ -20,7 +20,7 @@ fn neither_a_figure_nor_the_absent_are_elected() {
         ("Member,Ada,Bob,Absent|a,x,,|b,,,x|c,,,x|d,,x,|e,x,,|f,,,x", "Absent"),
         ("Candidate,Votes|Ada,10|Bob,7|Carried forward,30", "Carried forward"),
         ("Party,Votes|Ada,10|Bob,7|Brought Forward,30", "Brought Forward"),
-        ("Partei;Stimmen|Ada;10|Bob;7|Übertrag;30", "Übertrag"),
+        ("Partei;Stimmen|Ada;10|Bob;7|Uebertrag;30", "Uebertrag"),
         ("Candidate,Votes|Ada,50|Bob,45|Übertrag,95|Cyd,20|Dan,9", "Übertrag"),
         ("Candidate,Votes|Cyd (withdrawn),9|Ada,5|Bob,2", "Cyd (withdrawn)"),
         ("Candidate,Votes|Ada,50|Bob,45|Membership,210", "Membership"),
@@ -43,8 +43,15 @@ fn the_absent_get_a_note_where_they_change_nothing() {
 fn the_absent_do_not_make_up_a_quorum() {
     let thresholds = Thresholds { quorum_percent: 60, ..Thresholds::default() };
     let quorate = || FileCounter::new(Rules { thresholds, roll: Some(6), ..Rules::of(Plurality) }, read_rules(""));
-    for text in ["Voter,Choice|a,Ada|b,Absent|c,Ada|d,Bob", "Candidate,Votes|Ada,2|Bob,1|Members attending,1"] {
+    for text in [
+        "Voter,Choice|a,Ada|b,Absent|c,Ada|d,Bob",
+        "Candidate,Votes|Ada,2|Bob,1|Members attending,1",
+        "Candidate,Votes|Ada,2|Bob,1|Membership,3",
+        "Voter,rank1,rank2|a,Ada,Bob|b,Absent,|c,Absent,Absent|d,Ada,|e,Bob,Ada",
+        "Member,Ada,Bob,Absent|a,x,,|b,,,x|d,,x,|e,x,,",
+    ] {
         assert_has(&outcome(quorate(), text, &ReadOptions::default()).unwrap_err(), "without it nobody");
+        assert_eq!(outcome(quorate(), text, &listing(&["Ada", "Bob"])).unwrap().0, "", "{text}");
     }
 }
 
@@ -55,7 +62,30 @@ fn the_absent_do_not_win_because_the_others_have_tied() {
 }
 
 #[test]
-fn an_empty_row_casts_no_doubt_on_a_winner() {
+fn a_doubtful_name_takes_no_spare_seat_and_hides_behind_no_other() {
+    for (rules, text) in
+        [("seats = 3", "Candidate,Votes|Ada,50|Bob,45|Membership,21"), ("seats = 2", "Voter,Choice|a,Ada|b,Absent|c,Absent")]
+    {
+        assert_has(&plain(rules, text).unwrap_err(), "a candidate?");
+    }
+    let withdrawn = || FileCounter::new(Rules { withdrawn: names(&["Cyd (withdrawn)"]), ..Rules::of(Plurality) }, read_rules(""));
+    let text = "Candidate,Votes|Cyd (withdrawn),9|Ada,5|Bob,2";
+    assert_eq!(outcome(withdrawn(), text, &ReadOptions::default()).unwrap().0, "Ada");
+    assert_has(&outcome(withdrawn(), &format!("{text}|Membership,210"), &ReadOptions::default()).unwrap_err(), "without it Ada");
+}
+
+#[test]
+fn the_absent_are_not_blamed_for_a_tie() {
+    for voter in 0..20 {
+        let text = format!("Voter,Choice|z{voter},Absent|a,Ada|b,Ada|c,Bob|d,Bob");
+        assert_eq!(plain("ties = ['lot']", &text).unwrap().0.len(), "Ada".len(), "{text}");
+        assert!(!plain("ties = ['person']", &text).unwrap_err().contains("a candidate?"), "{text}");
+    }
+}
+
+#[test]
+fn neither_an_empty_row_nor_a_word_of_a_long_option_casts_doubt_on_a_winner() {
+    assert_eq!(plain("", "Option,Votes|Raise the membership fee,10|Keep the fee,7").unwrap().0, "Raise the membership fee");
     assert_eq!(plain("", "Candidate,Votes|Ada,40|,|Bob,50|Cyd,3").unwrap().0, "Bob");
 }
 
@@ -64,6 +94,8 @@ fn a_heading_gives_away_weights_that_look_like_votes() {
     for heading in ["Units", "Holding", "No. of lots", "Voting power", "Einheiten", "Tantièmes"] {
         for (rules, text) in [
             ("method = 'score'", format!("Voter,Ada,Bob,{heading}|k,5,1,5|m,2,4,1|e,2,4,2")),
+            ("method = 'score'", format!("Voter,Ada,Bob,{heading}|k,5,1,9|m,2,4,0|e,2,4,3")),
+            ("method = 'score'", format!("Voter,Ada,Bob,{heading}|k,5,1,5|m,3,4,5|e,2,4,5")),
             ("method = 'score'", format!("Ada,Bob,{heading}|5,1,60|2,4,15|2,4,20")),
             ("method = 'instant-runoff'", format!("Voter,Ada,Bob,{heading}|k,1,2,3|m,2,1,1|e,2,1,1")),
         ] {
@@ -74,6 +106,13 @@ fn a_heading_gives_away_weights_that_look_like_votes() {
             assert_eq!(outcome(counter(rules), &text, &weighed_by(heading)).unwrap().0, "Ada", "{text}");
         }
     }
+}
+
+#[test]
+fn holdings_beside_names_do_not_stay_unread() {
+    let text = "Voter,rank1,rank2,Holding|k,Ada,Bob,60|m,Bob,Ada,15|e,Bob,Ada,20";
+    assert_has(&plain("", text).unwrap_err(), "`Holding` looks like the voters' weights");
+    assert_eq!(outcome(counter(""), text, &weighed_by("Holding")).unwrap().0, "Ada");
 }
 
 #[test]

@@ -57,7 +57,7 @@ pub(crate) use irregular::is_pool;
 pub(crate) use non_votes::has_non_votes;
 pub(crate) use table::{Account, check_formatting, people};
 #[cfg(feature = "reports")]
-pub(crate) use table::{may_be_a_summary, may_be_no_ballot};
+pub(crate) use table::{may_be_a_summary, names_a_figure, says_absent};
 
 /// A text format's detector and reader.
 type TextFormat = (fn(&str) -> bool, fn(&mut dyn BufRead, &ReadOptions) -> Result<BallotFile, ReadError>);

@@ -1,9 +1,9 @@
-//! Resolves names that may or may not be candidates by counting both ways. If the winners differ, the user must decide.
+//! Resolves names and columns that may or may not be candidates by counting both ways. If the winners differ, the user must decide.
 
 use voting_count::{Ballots, CountMethodId};
 
 use super::{FileCount, FileCountError, Result, Rules, Source};
-use crate::ballots::{BallotFile, Note, may_be_no_ballot};
+use crate::ballots::{BallotFile, Format, Note, names_a_figure, says_absent};
 
 impl Source {
     /// Resolves the file's doubts by keeping or removing the doubtful candidates. For a motion, it leaves two options: for, and
@@ -17,13 +17,44 @@ impl Source {
 
     /// Like [`Source::settle_doubts`], for another way to `count`.
     pub(super) fn settle_doubts_by(self, rules: &Rules, count: &dyn Fn(Self) -> Result<FileCount>) -> Result<Self> {
-        let source = self.settle_columns(count)?;
+        let source = self.settle_names(rules, count)?.settle_columns(count)?;
         let has_marks = rules.method == CountMethodId::Plurality && matches!(source.file.ballots, Ballots::Rankings(_));
         if !(rules.thresholds.is_motion() && has_marks) {
             return Ok(source);
         }
         let file = source.file.into_motion().map_err(|error| FileCountError::Motion(Box::new(error)))?;
         Ok(Self { file, ..source })
+    }
+
+    /// Refuses a file if a name that may be nobody's, such as `Absent`, is elected or changes who is.
+    fn settle_names(mut self, rules: &Rules, count: &dyn Fn(Self) -> Result<FileCount>) -> Result<Self> {
+        let mut names = Vec::new();
+        let file = &mut self.file;
+        file.doubts.retain(|doubt| {
+            let Some(name) = file.candidates.get(usize::from(doubt.option)) else { return true };
+            let is_a_row = matches!(file.format, Format::CsvTotals | Format::CsvAnswers);
+            // The answers of a motion are phrases, and both have to be known anyway.
+            if says_absent(name) || (is_a_row && !rules.thresholds.is_motion()) {
+                names.push(name.clone());
+            }
+            !is_a_row && !says_absent(name)
+        });
+        if names.is_empty() {
+            return Ok(self);
+        }
+        let with = match count(self.clone()) {
+            Ok(counted) => elected(&counted),
+            // The real count explains the tie, and comes back here with the decision.
+            Err(FileCountError::OpenTie { .. }) => return Ok(self),
+            Err(error) => return Err(error),
+        };
+        let other = count(Self { file: without_votes_for(self.file.clone(), &names), ..self.clone() });
+        let mut without = other.as_ref().map(elected).unwrap_or_default();
+        without.retain(|name| !names.contains(name));
+        if with.iter().any(|name| names.contains(name)) || (other.is_ok() && with != without) {
+            return Err(FileCountError::Doubt { columns: names, with, without });
+        }
+        Ok(self)
     }
 
     fn settle_columns(self, count: &dyn Fn(Self) -> Result<FileCount>) -> Result<Self> {
@@ -34,20 +65,13 @@ impl Source {
         let sure = |file: BallotFile| BallotFile { doubts: Vec::new(), ..file };
         let with = Self { file: sure(self.file.clone()), ..self.clone() };
         let options: Vec<u16> = doubts.iter().map(|doubt| doubt.option).collect();
-        let without = Self { file: sure(without_doubtful_ballots(self.file).without(&options)), ..self };
+        let without = Self { file: sure(self.file.without(&options)), ..self };
         let columns: Vec<String> =
             options.iter().filter_map(|option| with.file.candidates.get(usize::from(*option)).cloned()).collect();
         // Either count can fail: removing the columns may leave no candidates.
         let [one, other] = [&with, &without].map(|source| count(source.clone()));
-        let elected = |counted: &FileCount| {
-            let mut elected: Vec<String> = counted.elected().into_iter().map(str::to_owned).collect();
-            elected.sort_unstable();
-            elected
-        };
         let (one, other) = match (one, other) {
             (Ok(one), Ok(other)) => (elected(&one), elected(&other)),
-            // A doubtful name must not win just because the others would tie.
-            (Ok(one), Err(FileCountError::OpenTie { .. })) => (elected(&one), Vec::new()),
             (Ok(_), Err(_)) => return Ok(with),
             (Err(_), Ok(_)) if doubts.iter().all(|doubt| !doubt.stands_usually) => return Ok(without),
             (Err(error), _) => return Err(error),
@@ -64,12 +88,35 @@ impl Source {
     }
 }
 
-/// Removes the ballots that may be none, such as `Absent`. As blank ones, they would still count towards a quorum.
-fn without_doubtful_ballots(mut file: BallotFile) -> BallotFile {
-    let mut options: Vec<u16> = file.doubts.iter().map(|doubt| doubt.option).collect();
-    options.retain(|option| file.candidates.get(usize::from(*option)).is_some_and(|name| may_be_no_ballot(name, file.format)));
-    if let Ballots::Rankings(ballots) = &mut file.ballots {
-        ballots.retain(|ballot| ballot.ranking.is_empty() || ballot.ranking.options().any(|option| !options.contains(&option)));
+fn elected(counted: &FileCount) -> Vec<String> {
+    let mut elected: Vec<String> = counted.elected().into_iter().map(str::to_owned).collect();
+    elected.sort_unstable();
+    elected
+}
+
+/// Removes the votes for these names as a list of candidates would. The names keep their places, so that rules and lots still fit.
+fn without_votes_for(mut file: BallotFile, names: &[String]) -> BallotFile {
+    let places: Vec<Option<u16>> =
+        (0..).zip(&file.candidates).map(|(option, name)| (!names.contains(name)).then_some(option)).collect();
+    let is_no_ballot = |option: u16| {
+        file.candidates
+            .get(usize::from(option))
+            .is_some_and(|name| names.contains(name) && (says_absent(name) || names_a_figure(name)))
+    };
+    match &mut file.ballots {
+        Ballots::Rankings(ballots) => {
+            // As blank ballots, they would still count towards a quorum.
+            ballots.retain(|ballot| ballot.ranking.is_empty() || !ballot.ranking.options().all(is_no_ballot));
+            for ballot in ballots {
+                ballot.ranking = ballot.ranking.renumbered(&places);
+            }
+        }
+        Ballots::Scores(ballots) => {
+            let stays = |option: u16| places.get(usize::from(option)).is_some_and(Option::is_some);
+            for ballot in ballots {
+                ballot.scores = ballot.scores.iter().copied().filter(|(option, _)| stays(*option)).collect();
+            }
+        }
     }
     file
 }

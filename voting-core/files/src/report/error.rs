@@ -107,7 +107,7 @@ impl FileCountError {
                 );
             }
             Self::NoScores { .. } => "choose another method, or give a table with a column per candidate and scores in its cells",
-            Self::Doubt { .. } => "list the candidates, or name their columns if each has one",
+            Self::Doubt { .. } => "list the candidates",
             Self::AgainstAll => {
                 "delete the rows of those who abstained, and take the majority of all ballots, as with \
                  `--majority more-than-1/2 --majority-of with-abstentions`"

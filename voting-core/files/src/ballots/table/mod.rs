@@ -50,6 +50,8 @@ use self::totals::names_votes;
 use self::vocabulary::names_a_weight;
 pub(crate) use self::workbook::check_formatting;
 pub(super) use self::workbook::read_workbook;
+#[cfg(feature = "reports")]
+pub(crate) use self::{odd_rows::names_a_figure, vocabulary::says_absent};
 use super::advice::{MAKE_WHOLE, has_decimals};
 use super::input::Input;
 use super::{BallotFile, Format, Meanings, Note, ReadError, ReadOptions, Reason, Setting};
@@ -94,12 +96,6 @@ fn plan_for(sheet: &mut Sheet<'_, '_>, options: &ReadOptions, meanings: &Meaning
 #[cfg(feature = "reports")]
 pub(crate) fn may_be_a_summary(name: &str) -> bool {
     subtotals::is_summary(name) || super::words::speaks_of_ballots(name) || super::words::speaks_of_spoiling(name)
-}
-
-/// Whether a ballot for this doubtful name alone would be none at all if it is no candidate, instead of a blank one.
-#[cfg(feature = "reports")]
-pub(crate) fn may_be_no_ballot(name: &str, format: Format) -> bool {
-    format == Format::CsvTotals || vocabulary::says_absent(name)
 }
 
 fn read_by(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions, meanings: &Meanings) -> Result<BallotFile, ReadError> {

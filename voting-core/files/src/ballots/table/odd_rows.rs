@@ -14,7 +14,13 @@ use crate::blt::clip;
 
 /// Words that are more likely in the label of a figure than in a name.
 const FIGURE_WORDS: &str = "members membership attending attendance entitled eligible roll cast seats vacancies needed required \
-                            unmarked unsigned uncertainty mitglieder carried brought übertrag";
+                            mitglieder übertrag uebertrag";
+/// The labels of a sum from another page.
+const CARRIED: [&str; 3] = ["carried forward", "brought forward", "carried over"];
+/// Words that are more likely in a reason to reject ballots than in a name.
+const SPOILING_WORDS: &str = "unmarked unsigned uncertainty";
+/// A longer label with such a word is more often an option of a poll, such as `Raise the membership fee`.
+const MAX_FIGURE_WORDS: usize = 3;
 /// The longer words that a person's name has in lower case.
 const PARTICLES: &str = "della delle degli dalla bint binti vander vanden";
 /// How the label of a part of another row begins.
@@ -38,6 +44,13 @@ fn may_be_a_part(text: &str) -> bool {
 fn is_a_phrase(label: &str) -> bool {
     let is_common = |word: &str| word.chars().count() > 3 && word.chars().all(char::is_lowercase) && !has_word(word, PARTICLES);
     label.split(' ').skip(1).any(is_common)
+}
+
+/// Whether a label reads like that of a figure, whose number stands for no ballots: `Membership`, `Carried forward`.
+pub(crate) fn names_a_figure(label: &str) -> bool {
+    let text = folded(label);
+    let is_short = text.split(' ').count() <= MAX_FIGURE_WORDS;
+    (is_short && has_word(&text, FIGURE_WORDS)) || CARRIED.iter().any(|words| text.contains(words))
 }
 
 fn is_a_full_name(label: &str) -> bool {
@@ -71,11 +84,11 @@ impl OddNames {
         let is_phrase = are_people && is_a_phrase(entry.name) && Role::of_names([entry.name]) == [Role::Person];
         let is_a_poll = *self.begins_with_phrase.get_or_insert(is_phrase);
         let text = folded(entry.name);
-        let has_odd_words = has_word(&text, FIGURE_WORDS) || has_word(&text, OBJECTIONS) || text.contains("official mark");
-        let reads_oddly = has_odd_words || (is_phrase && !is_a_poll);
+        let objects = has_word(&text, SPOILING_WORDS) || has_word(&text, OBJECTIONS) || text.contains("official mark");
+        let reads_oddly = names_a_figure(entry.name) || objects || (is_phrase && !is_a_poll);
         // Where the first cell has a party or a place, an empty line may only separate those.
         let is_apart = entry.line > self.end_of_names && entry.other.is_empty();
-        let is_odd = is_apart || reads_oddly || (may_be_a_part(&text) && !is_first);
+        let is_odd = is_apart || reads_oddly || has_word(&text, FIGURE_WORDS) || (may_be_a_part(&text) && !is_first);
         if !is_odd || !entry.list.is_empty() {
             return;
         }

@@ -109,7 +109,7 @@ pub(super) fn skip_absent_voters(
         return Ok(());
     }
     let has_column = matches!(&plan.layout, Layout::Candidates(columns) if columns.iter().any(|column| says_absent(&column.name)));
-    if !has_column && plan.layout.only_column().is_none() {
+    if !has_column && plan.layout.only_column().is_none() && !matches!(plan.layout, Layout::Ranks(_)) {
         return Ok(());
     }
     let mut first = None;
@@ -129,6 +129,11 @@ pub(super) fn skip_absent_voters(
 
 /// Returns the one name that a row has or marks. It is empty if there is none.
 fn only_choice<'a>(row: &'a Row, layout: &'a Layout) -> &'a str {
+    if let Layout::Ranks(columns) = layout {
+        let mut names = columns.iter().map(|column| row.cell(*column)).filter(|name| !name.is_empty());
+        let first = names.next().unwrap_or_default();
+        return if names.all(|name| name == first) { first } else { "" };
+    }
     let Layout::Candidates(columns) = layout else { return layout.only_column().map_or("", |column| row.cell(column)) };
     let mut marked = columns.iter().filter(|column| !matches!(mark(row.cell(column.at)), Mark::Nothing | Mark::Number(0)));
     match (marked.next(), marked.next()) {

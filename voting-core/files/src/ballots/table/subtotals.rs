@@ -10,7 +10,7 @@ use voting_count::MAX_OPTIONS;
 
 use super::account::Account;
 use super::entry::{Entry, MAX_LABELS, MAX_NOTES};
-use super::odd_rows::{OddNames, Runs, is_a_part};
+use super::odd_rows::{OddNames, Runs, is_a_part, names_a_figure};
 use super::people::names_a_person;
 use super::vocabulary::{
     VOTES, describes_the_vote, folded, is_figure_or_answer, is_remainder, is_sum_word, is_summary_label, may_be_a_name, says_absent,
@@ -356,7 +356,7 @@ impl Subtotals {
                 if (is_a_figure || is_spoilt) && self.figures.len() < MAX_LABELS {
                     self.figures.push((entry.line, clip(label)));
                 }
-            } else if is_a_figure && speaks_of_papers(label) && !is_spoilt {
+            } else if ((is_a_figure && speaks_of_papers(label)) || names_a_figure(label)) && !is_spoilt {
                 account.skip_row(entry.line);
                 self.left_out.extend((self.left_out.len() <= MAX_NOTES).then(|| left_out(entry.line, label)));
                 return;

@@ -711,7 +711,7 @@ pub(super) fn may_be_a_name(label: &str) -> bool {
 }
 
 /// Whether a cell stands for people who have cast no ballot: `Absent`, `Did not vote`.
-pub(super) fn says_absent(cell: &str) -> bool {
+pub(crate) fn says_absent(cell: &str) -> bool {
     ABSENT.contains(&folded(cell).as_str())
 }
 

@@ -70,7 +70,8 @@ impl Table<'_> {
         {
             doubt = Some((*column, "could have the votes for each name, but would not be read"));
         }
-        if let Some(column) = unread.iter().find(|column| self.has_shares(**column)) {
+        let has_weights = |column: usize| self.has_shares(column) || (names_a_holding(self.name(column)) && self.varies(column));
+        if let Some(column) = unread.iter().find(|column| has_weights(**column)) {
             doubt = Some((*column, "looks like the voters' weights, but would not be read"));
         }
         if let Layout::Candidates(columns) = layout
@@ -192,12 +193,15 @@ impl Table<'_> {
         (columns.len() > 2 && !is_listed).then_some(column.at)
     }
 
-    /// Whether a column is called like weights and could have them. It has none if it takes a rank of its own in every row.
+    /// Whether a column is called like weights and has numbers, unless each is a rank that no other column shares.
     fn has_holdings(&self, column: &Column, columns: &[Column]) -> bool {
-        if !names_a_holding(&column.name) || !self.could_weigh(column.at) {
+        if !names_a_holding(&column.name) || self.stats(column.at).digits == 0 {
             return false;
         }
-        let has_own_rank = |row: &&Row| columns.iter().filter(|other| row.cell(other.at) == row.cell(column.at)).count() == 1;
+        let has_own_rank = |row: &&Row| {
+            let cell = row.cell(column.at);
+            cell.is_empty() || columns.iter().filter(|other| row.cell(other.at) == cell).count() == 1
+        };
         let are_ranks = !self.has_scale && self.stats(column.at).most <= columns.len() as u64;
         !(are_ranks && self.rows.iter().all(has_own_rank))
     }
