@@ -137,9 +137,10 @@ fn a_number_that_passes_on_in_two_steps_gets_a_new_link() {
     admin.run(&["members", "edit", "2", "--name", "Kim Roe"]).exits(0).says("still has the old name. To update it");
     let exported = admin.json(&["members", "export", "2"]).to_string();
     assert!(!exported.contains("Ben Ott"), "{exported}");
+    admin.line("members export 2").exits(0).says("has their number under another name, so that entry is left out");
     admin.line("members edit 2 --update-rolls").exits(0).says("has the new name now");
     let exported = admin.json(&["members", "export", "2"]).to_string();
-    assert!(exported.contains("Board"), "{exported}");
+    assert!(exported.contains("Board") && !exported.contains("left_out"), "{exported}");
 }
 
 #[test]

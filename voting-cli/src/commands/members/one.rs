@@ -37,6 +37,11 @@ pub(super) struct EraseArgs {
 
 pub(super) async fn export(args: ExportArgs, members: &Members, out: &Output) -> Result<()> {
     let export = members.export_full(args.member).await?;
+    for id in &export.left_out {
+        out.warn(format!(
+            "the roll of {id} has their number under another name, so that entry is left out. Check whether it is theirs"
+        ));
+    }
     out.result(&export, || format!("{:#}", serde_json::json!(export)))
 }
 

@@ -93,6 +93,11 @@ with_views! {
         #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         added pub struck_from: Vec<String>,
+        /// The ids of the elections whose entry under their number is left out, because it may be somebody else's. Omitted if there
+        /// are none.
+        #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        added pub left_out: Vec<String>,
     }
 
     /// The outcome of erasing one member from the member list.

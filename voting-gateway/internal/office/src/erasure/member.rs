@@ -6,6 +6,7 @@ use std::sync::Arc;
 use voting_api::codes::Code;
 use voting_api::full::{Fields, MemberErased};
 use voting_api::{MemberItem, MemberNomination, Remainder};
+use voting_core::ids::ElectionId;
 use voting_core::state::ElectionState;
 use voting_gateway_base::kept_responses::forget_responses;
 use voting_gateway_base::problem::Problem;
@@ -21,6 +22,8 @@ use super::storage::{self, Stage};
 pub struct Dossier {
     pub member: Option<MemberItem>,
     pub listings: Vec<Listing>,
+    /// The elections whose entry under their number may be somebody else's.
+    pub left_out: Vec<ElectionId>,
     pub nominations: Vec<MemberNomination>,
 }
 
@@ -40,9 +43,8 @@ impl Erasures {
         let labels = known.as_ref().map_or_else(|| BTreeSet::from([label]), |known| known.labels.iter().cloned().collect());
         let mut listings = self.listings(&labels).await?;
         // A roll may have the number's earlier holder, or a later one.
-        if let Some(known) = &known {
-            listings.retain(|listing| !listing.voter.is_stranger_to(&known.voter));
-        }
+        let is_strangers = |listing: &mut Listing| known.as_ref().is_some_and(|known| listing.voter.is_stranger_to(&known.voter));
+        let left_out = listings.extract_if(.., is_strangers).map(|listing| listing.election.id()).collect();
         let newest = listings.last().map(|listing| &listing.voter);
         let mut parts = Vec::new();
         for (election, on_roll) in self.entries_in_calls(&labels).await? {
@@ -54,7 +56,7 @@ impl Erasures {
         if member.is_none() && listings.is_empty() && parts.is_empty() {
             return Err(Problem::new(Code::UnknownMember, "neither the member list nor any roll has this number or address"));
         }
-        Ok(Dossier { member, listings, nominations: parts })
+        Ok(Dossier { member, listings, left_out, nominations: parts })
     }
 
     /// Erases a member from the member list and from nominations. Rolls keep their copies, because their elections depend on them.
