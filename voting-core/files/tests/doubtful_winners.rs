@@ -46,7 +46,7 @@ fn the_absent_do_not_make_up_a_quorum() {
     for text in [
         "Voter,Choice|a,Ada|b,Absent|c,Ada|d,Bob",
         "Candidate,Votes|Ada,2|Bob,1|Members attending,1",
-        "Candidate,Votes|Ada,2|Bob,1|Membership,3",
+        "Candidate,Votes|Ada,2|Bob,1|Membership,2",
         "Voter,rank1,rank2|a,Ada,Bob|b,Absent,|c,Absent,Absent|d,Ada,|e,Bob,Ada",
         "Member,Ada,Bob,Absent|a,x,,|b,,,x|d,,x,|e,x,,",
     ] {
