@@ -1,11 +1,12 @@
 //! A name that may be nobody's is counted with a note, but it never wins until the user has listed the candidates.
 
+use voting_ballot_files::ballots::{Ballots, Meanings};
 use voting_ballot_files::{FileCounter, ReadOptions};
-use voting_count::CountMethodId::Plurality;
+use voting_count::CountMethodId::{Plurality, Score};
 use voting_count::{Rules, Thresholds};
 
 use crate::single_ballots::{assert_has, outcome, plain, weighed_by};
-use crate::support::{counter, names, read_rules};
+use crate::support::{counter, names, notes, read_rules};
 
 fn listing(candidates: &[&str]) -> ReadOptions {
     ReadOptions { candidates: names(candidates), ..ReadOptions::default() }
@@ -23,6 +24,7 @@ fn neither_a_figure_nor_the_absent_are_elected() {
         ("Partei;Stimmen|Ada;10|Bob;7|Uebertrag;30", "Uebertrag"),
         ("Candidate,Votes|Ada,50|Bob,45|Übertrag,95|Cyd,20|Dan,9", "Übertrag"),
         ("Candidate,Votes|Cyd (withdrawn),9|Ada,5|Bob,2", "Cyd (withdrawn)"),
+        ("Party,Votes|Ada,10|Bob,7|Members on the roll,30", "Members on the roll"),
         ("Candidate,Votes|Ada,50|Bob,45|Membership,210", "Membership"),
         ("Candidate,Votes|Ada,20|Bob,18|Arrived after the deadline,23", "Arrived after the deadline"),
     ] {
@@ -33,10 +35,57 @@ fn neither_a_figure_nor_the_absent_are_elected() {
 }
 
 #[test]
-fn the_absent_get_a_note_where_they_change_nothing() {
-    let (elected, notes) = plain("", "Voter,Choice|a,Ada|b,Absent|c,Ada|d,Bob").unwrap();
-    assert_eq!(elected, "Ada");
-    assert_has(&notes, "`Absent` is counted as an answer");
+fn the_absent_are_left_out_with_a_note_where_they_change_no_winner() {
+    let source = counter("").read(
+        "ballots.csv",
+        &b"Voter,Choice\na,Ada\nb,Absent\nc,Ada\nd,Bob"[..],
+        &ReadOptions::default(),
+        &Meanings::default(),
+    );
+    let file = counter("").settle_doubts(source.unwrap()).unwrap().file;
+    assert_has(&notes(&file), "`Absent` is read as people who did not vote");
+    assert_eq!(file.candidates, ["Ada", "Bob"]);
+    let Ballots::Rankings(ballots) = file.ballots else { panic!("these are names") };
+    assert_eq!(ballots.iter().map(|ballot| ballot.count).sum::<u64>(), 3);
+}
+
+#[test]
+fn neither_scores_nor_a_decision_let_the_absent_make_up_a_quorum() {
+    let thresholds = Thresholds { quorum_percent: 80, ..Thresholds::default() };
+    let quorate = |method, rules| FileCounter::new(Rules { thresholds, roll: Some(6), ..Rules::of(method) }, read_rules(rules));
+    let scores = "Member,Ada,Bob,Absent|a,5,1,|b,,,1|c,,,1|d,3,2,|e,4,0,0";
+    assert_has(&outcome(quorate(Score, ""), scores, &ReadOptions::default()).unwrap_err(), "without it nobody");
+    let mut decided = quorate(Plurality, "ties = ['person']");
+    decided.decided = names(&["Ada"]);
+    let tied = "Voter,Choice|a,Ada|b,Absent|c,Bob|d,Bob|e,Ada";
+    assert_has(&outcome(decided, tied, &ReadOptions::default()).unwrap_err(), "without it nobody");
+
+    let mut decided = counter("ties = ['person']");
+    decided.decided = names(&["Absent"]);
+    let tied = "Voter,Choice|a,Ada|b,Absent|c,Absent|d,Bob|e,Ada";
+    assert_has(&outcome(decided, tied, &ReadOptions::default()).unwrap_err(), "without it Ada");
+}
+
+#[test]
+fn a_figure_neither_defeats_a_motion_nor_wins_seats_for_a_list() {
+    let mut motion = counter("motion = true");
+    let text = &b"Answer,Votes\nYes,10\nMembership,30"[..];
+    let mut source = motion.read("ballots.csv", text, &ReadOptions::default(), &Meanings::default()).unwrap();
+    source.file = source.file.with_for("Yes");
+    assert_has(&motion.count(source).unwrap_err().to_string(), "is `Membership` a candidate?");
+
+    for row in ["Blue,Brought forward,70", "Membership,,140"] {
+        let text = format!("list,candidate,votes|Red,Ada,30|Red,Bob,25|Blue,Cyd,20|Blue,Dan,10|{row}");
+        assert_has(&plain("method = 'dhondt'\nseats = 3", &text).unwrap_err(), "could be a name, or a figure about the whole vote");
+    }
+}
+
+#[test]
+fn the_voters_of_an_unlisted_person_count_towards_a_quorum() {
+    let thresholds = Thresholds { quorum_percent: 50, ..Thresholds::default() };
+    let quorate = FileCounter::new(Rules { thresholds, roll: Some(40), ..Rules::of(Plurality) }, read_rules(""));
+    let text = "Candidate,Votes|Ada,10|Peter Roll,17|Bob,3";
+    assert_eq!(outcome(quorate, text, &listing(&["Ada", "Bob"])).unwrap().0, "Ada");
 }
 
 #[test]
@@ -84,14 +133,17 @@ fn the_absent_are_not_blamed_for_a_tie() {
 }
 
 #[test]
-fn neither_an_empty_row_nor_a_word_of_a_long_option_casts_doubt_on_a_winner() {
+fn neither_an_empty_row_nor_one_word_of_a_name_casts_doubt_on_a_winner() {
+    for name in ["Peter Roll", "Members First", "More seats", "Bob smith"] {
+        assert_eq!(plain("", &format!("Candidate,Votes|Ada,4|{name},9|Cyd,3")).unwrap().0, name);
+    }
     assert_eq!(plain("", "Option,Votes|Raise the membership fee,10|Keep the fee,7").unwrap().0, "Raise the membership fee");
     assert_eq!(plain("", "Candidate,Votes|Ada,40|,|Bob,50|Cyd,3").unwrap().0, "Bob");
 }
 
 #[test]
 fn a_heading_gives_away_weights_that_look_like_votes() {
-    for heading in ["Units", "Holding", "No. of lots", "Voting power", "Einheiten", "Tantièmes"] {
+    for heading in ["Units", "Units held", "Holding", "No. of lots", "Voting power", "Einheiten", "Tantièmes"] {
         for (rules, text) in [
             ("method = 'score'", format!("Voter,Ada,Bob,{heading}|k,5,1,5|m,2,4,1|e,2,4,2")),
             ("method = 'score'", format!("Voter,Ada,Bob,{heading}|k,5,1,9|m,2,4,0|e,2,4,3")),
@@ -109,7 +161,8 @@ fn a_heading_gives_away_weights_that_look_like_votes() {
 }
 
 #[test]
-fn holdings_beside_names_do_not_stay_unread() {
+fn holdings_beside_names_or_a_lone_candidate_do_not_pass() {
+    assert_has(&plain("method = 'score'", "Voter,Ada,Units|k,1,5|m,2,3|e,1,4").unwrap_err(), "`Units` could be a candidate");
     let text = "Voter,rank1,rank2,Holding|k,Ada,Bob,60|m,Bob,Ada,15|e,Bob,Ada,20";
     assert_has(&plain("", text).unwrap_err(), "`Holding` looks like the voters' weights");
     assert_eq!(outcome(counter(""), text, &weighed_by("Holding")).unwrap().0, "Ada");

@@ -84,7 +84,15 @@ impl FileCounter {
     /// [`FileCountError`].
     #[doc(hidden)]
     pub fn settle_doubts_without_notes(&self, source: Source) -> Result<Source> {
-        source.settle_doubts_by(&self.rules, &|source| self.count_settled(self.settle_doubts_without_notes(source)?, None))
+        source.settle_doubts_by(&self.rules, &|source| self.count_on_trial(self.settle_doubts_without_notes(source)?))
+    }
+
+    /// Counts one reading of a doubtful file. A decision may be meant for a tie that only the other reading has.
+    fn count_on_trial(&self, source: Source) -> Result<FileCount> {
+        match self.count_settled(source.clone(), None) {
+            Err(FileCountError::NotTied { .. }) => Self { decided: Vec::new(), ..self.clone() }.count_settled(source, None),
+            counted => counted,
+        }
     }
 
     /// The second half of [`Self::settle_doubts`].

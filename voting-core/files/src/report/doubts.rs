@@ -3,7 +3,7 @@
 use voting_count::{Ballots, CountMethodId};
 
 use super::{FileCount, FileCountError, Result, Rules, Source};
-use crate::ballots::{BallotFile, Format, Note, names_a_figure, says_absent};
+use crate::ballots::{BallotFile, Format, Note, listed, names_a_figure, says_absent};
 
 impl Source {
     /// Resolves the file's doubts by keeping or removing the doubtful candidates. For a motion, it leaves two options: for, and
@@ -26,15 +26,16 @@ impl Source {
         Ok(Self { file, ..source })
     }
 
-    /// Refuses a file if a name that may be nobody's, such as `Absent`, is elected or changes who is.
+    /// Refuses a file if a name that may be nobody's, such as `Absent`, is elected or changes who is. Otherwise it leaves out the
+    /// absent, who would raise the turnout.
     fn settle_names(mut self, rules: &Rules, count: &dyn Fn(Self) -> Result<FileCount>) -> Result<Self> {
         let mut names = Vec::new();
         let file = &mut self.file;
         file.doubts.retain(|doubt| {
             let Some(name) = file.candidates.get(usize::from(doubt.option)) else { return true };
             let is_a_row = matches!(file.format, Format::CsvTotals | Format::CsvAnswers);
-            // The answers of a motion are phrases, and both have to be known anyway.
-            if says_absent(name) || (is_a_row && !rules.thresholds.is_motion()) {
+            // The answers of a motion are often phrases.
+            if says_absent(name) || (is_a_row && (names_a_figure(name) || !rules.thresholds.is_motion())) {
                 names.push(name.clone());
             }
             !is_a_row && !says_absent(name)
@@ -51,10 +52,26 @@ impl Source {
         let other = count(Self { file: without_votes_for(self.file.clone(), &names), ..self.clone() });
         let mut without = other.as_ref().map(elected).unwrap_or_default();
         without.retain(|name| !names.contains(name));
-        if with.iter().any(|name| names.contains(name)) || (other.is_ok() && with != without) {
+        if with != without {
             return Err(FileCountError::Doubt { columns: names, with, without });
         }
-        Ok(self)
+        names.retain(|name| says_absent(name));
+        Ok(self.without_the_absent(&names, count))
+    }
+
+    fn without_the_absent(mut self, names: &[String], count: &dyn Fn(Self) -> Result<FileCount>) -> Self {
+        if names.is_empty() {
+            return self;
+        }
+        self.file = without_votes_for(self.file, names);
+        let note =
+            format!("{} is read as people who did not vote; if it is an answer, list it among the candidates", listed(names));
+        self.file.notes.push(Note(note));
+        let options: Vec<u16> =
+            (0..).zip(&self.file.candidates).filter(|(_, name)| names.contains(name)).map(|(at, _)| at).collect();
+        let removed = Self { file: self.file.clone().without(&options), ..self.clone() };
+        // The rules may mention the name, as an order for ties has to.
+        if count(removed.clone()).is_ok() { removed } else { self }
     }
 
     fn settle_columns(self, count: &dyn Fn(Self) -> Result<FileCount>) -> Result<Self> {
@@ -112,6 +129,10 @@ fn without_votes_for(mut file: BallotFile, names: &[String]) -> BallotFile {
             }
         }
         Ballots::Scores(ballots) => {
+            ballots.retain(|ballot| {
+                let mut scored = ballot.scores.iter().filter(|(_, score)| *score > 0).peekable();
+                scored.peek().is_none() || !scored.all(|(option, _)| is_no_ballot(*option))
+            });
             let stays = |option: u16| places.get(usize::from(option)).is_some_and(Option::is_some);
             for ballot in ballots {
                 ballot.scores = ballot.scores.iter().copied().filter(|(option, _)| stays(*option)).collect();

@@ -62,15 +62,11 @@ impl Account {
     }
 
     /// Marks the candidates that may be figures, or people who did not vote, so that the file is counted with and without them.
-    pub(super) fn add_doubts(&mut self, file: &mut BallotFile) {
+    pub(super) fn add_doubts(&self, file: &mut BallotFile) {
         for (option, name) in (0..).zip(&file.candidates) {
-            let is_absent = says_absent(name);
-            if is_absent {
-                self.remark(format!("`{name}` is counted as an answer; if it means people who did not vote, list the candidates"));
-            }
             let is_marked = file.doubts.iter().any(|doubt| doubt.option == option);
-            if !is_marked && (is_absent || self.doubted.contains(&folded(name))) {
-                file.doubts.push(Doubt { option, stands_usually: true });
+            if !is_marked && (says_absent(name) || self.doubted.contains(&folded(name))) {
+                file.doubts.push(Doubt { option, stands_usually: !says_absent(name) });
             }
         }
     }

@@ -19,8 +19,8 @@ const FIGURE_WORDS: &str = "members membership attending attendance entitled eli
 const CARRIED: [&str; 3] = ["carried forward", "brought forward", "carried over"];
 /// Words that are more likely in a reason to reject ballots than in a name.
 const SPOILING_WORDS: &str = "unmarked unsigned uncertainty";
-/// A longer label with such a word is more often an option of a poll, such as `Raise the membership fee`.
-const MAX_FIGURE_WORDS: usize = 3;
+/// The other words of such a label. With any further one, as in `Members First` or `Peter Roll`, it is more likely a name.
+const FILLERS: &str = "the of on in at to be no number total year end filled vote votes voting for win elect anzahl der";
 /// The longer words that a person's name has in lower case.
 const PARTICLES: &str = "della delle degli dalla bint binti vander vanden";
 /// How the label of a part of another row begins.
@@ -49,8 +49,8 @@ fn is_a_phrase(label: &str) -> bool {
 /// Whether a label reads like that of a figure, whose number stands for no ballots: `Membership`, `Carried forward`.
 pub(crate) fn names_a_figure(label: &str) -> bool {
     let text = folded(label);
-    let is_short = text.split(' ').count() <= MAX_FIGURE_WORDS;
-    (is_short && has_word(&text, FIGURE_WORDS)) || CARRIED.iter().any(|words| text.contains(words))
+    let has_no_other_word = text.split(' ').all(|word| has_word(word, FIGURE_WORDS) || has_word(word, FILLERS));
+    (has_no_other_word && has_word(&text, FIGURE_WORDS)) || CARRIED.iter().any(|words| text.contains(words))
 }
 
 fn is_a_full_name(label: &str) -> bool {
@@ -85,10 +85,13 @@ impl OddNames {
         let is_a_poll = *self.begins_with_phrase.get_or_insert(is_phrase);
         let text = folded(entry.name);
         let objects = has_word(&text, SPOILING_WORDS) || has_word(&text, OBJECTIONS) || text.contains("official mark");
-        let reads_oddly = names_a_figure(entry.name) || objects || (is_phrase && !is_a_poll);
+        let is_lone_phrase = is_phrase && !is_a_poll;
+        // Two words, as in `Bob smith`, may be a name that was typed in a hurry.
+        let reads_oddly = names_a_figure(entry.name) || objects || (is_lone_phrase && text.split(' ').count() > 2);
         // Where the first cell has a party or a place, an empty line may only separate those.
         let is_apart = entry.line > self.end_of_names && entry.other.is_empty();
-        let is_odd = is_apart || reads_oddly || has_word(&text, FIGURE_WORDS) || (may_be_a_part(&text) && !is_first);
+        let is_odd =
+            is_apart || reads_oddly || is_lone_phrase || has_word(&text, FIGURE_WORDS) || (may_be_a_part(&text) && !is_first);
         if !is_odd || !entry.list.is_empty() {
             return;
         }

@@ -365,6 +365,11 @@ impl Subtotals {
                 self.unlisted_votes = self.unlisted_votes.saturating_add(entry.votes);
             }
         }
+        // A list's votes cannot be counted with and without one of its rows.
+        let counts_for_list = !entry.list.is_empty() && entry.votes > 0 && (self.counts_lists || !self.has_listed);
+        if counts_for_list && names_a_figure(label) && !account.is_listed(label) && self.figures.len() < MAX_LABELS {
+            self.figures.push((entry.line, clip(label)));
+        }
         if !self.has_listed && !entry.has_voter && answer(label).is_none() {
             self.check_is_a_name(entry);
         }

@@ -740,6 +740,7 @@ pub(super) fn names_a_weight(heading: &str) -> bool {
 pub(super) fn names_a_holding(heading: &str) -> bool {
     let text = folded(&without_remarks(heading));
     let owned = ["number of ", "no of ", "anzahl "].iter().find_map(|start| text.strip_prefix(start));
+    let owned = owned.or_else(|| text.strip_suffix(" held")).or_else(|| text.strip_suffix(" owned"));
     HOLDINGS.contains(&owned.unwrap_or(&text))
 }
 

@@ -190,7 +190,7 @@ impl Table<'_> {
         let by_heading = columns.iter().find(|column| self.options.candidates.is_empty() && self.has_holdings(column, columns));
         let column = by_numbers.or_else(|| self.only_odd(&suspects, u64::MAX)).or(by_heading)?;
         let is_listed = self.options.candidates.iter().any(|name| is_read_as(name, &column.name));
-        (columns.len() > 2 && !is_listed).then_some(column.at)
+        ((columns.len() > 2 || by_heading.is_some()) && !is_listed).then_some(column.at)
     }
 
     /// Whether a column is called like weights and has numbers, unless each is a rank that no other column shares.
