@@ -76,6 +76,12 @@ pub(crate) fn warn_of_use(election: &Election, voter: &CardVoter, out: &Output) 
             quoted(&voter.label)
         ));
     }
+    if used.holds_proxies {
+        out.warn(format!(
+            "they hold proxies, which whoever gets the new link can use. If their number has passed to somebody else, end each one \
+             first: voting elections proxy {id} MEMBER --revoke"
+        ));
+    }
     if used.has_voted_as_proxy {
         out.warn(
             "ballots have been cast under proxies that they hold, and still count. While voting is open, those members can replace \

@@ -118,7 +118,7 @@ fn a_number_that_passes_on_in_two_steps_gets_a_new_link() {
     let admin = server.administrator("secretary@example.org");
     let list = "Member no;Name;Email\n1;Sam Fox;sam@example.org\n2;Ben Ott;ben@example.org\n";
     admin.with_stdin(list, &["members", "import", "-"]).exits(0);
-    admin.line("elections create --title Board --open --candidate Ada --candidate Bob").exits(0);
+    admin.line("elections create --title Board --open --candidate Ada --candidate Bob --proxies 1").exits(0);
     admin.line("voters fill Board --members").exits(0);
     admin.line("elections announce Board").exits(0);
     let link = || admin.json(&["members", "code", "1", "--election", "Board"])["link"].take();
@@ -133,14 +133,20 @@ fn a_number_that_passes_on_in_two_steps_gets_a_new_link() {
 
     // A new link between the two steps does not make the entry the next holder's.
     admin.line("members edit 2 --email kim@example.org --update-rolls").exits(0);
-    admin.line("members code 2 --election Board --new-link").exits(0);
+    admin.line("elections proxy Board 1 --holder 2").exits(0);
+    admin
+        .line("members code 2 --election Board --new-link")
+        .exits(0)
+        .says("they hold proxies, which whoever gets the new link can use");
+    admin.line("elections create --title Second --open --candidate Ada --candidate Bob").exits(0);
+    admin.line("voters fill Second --from Board").exits(0);
     admin.run(&["members", "edit", "2", "--name", "Kim Roe"]).exits(0).says("still has the old name. To update it");
     let exported = admin.json(&["members", "export", "2"]).to_string();
     assert!(!exported.contains("Ben Ott"), "{exported}");
     admin.line("members export 2").exits(0).says("has their number under another name, so that entry is left out");
     admin.line("members edit 2 --update-rolls").exits(0).says("has the new name now");
     let exported = admin.json(&["members", "export", "2"]).to_string();
-    assert!(exported.contains("Board") && !exported.contains("left_out"), "{exported}");
+    assert!(exported.contains("Board") && !exported.contains("Ben Ott"), "{exported}");
 }
 
 #[test]

@@ -47,11 +47,11 @@ fn rankings_are_secret_by_default_and_can_be_withdrawn_from_and_exported() {
     let export = ["export", "Board", "--format", "blt", "-o", &blt];
     secretary.run(&export).exits(2).on_stderr("until they are mixed");
 
-    // A plain repetition would publish the held result, if the request had arrived.
     let relay = Relay::to(&server.url);
     let cut_off = Person::signed_in_at(&relay.url, SECRETARY, PASSWORD);
     relay.follow(Rule::CutAt { text: "/withdrawals", after: 0 });
     cut_off.line("elections close Board").says("could not check whether a request to withdraw a candidate is unanswered");
+    // A plain repetition would publish the held result, if the request had arrived.
     relay.follow(Rule::CutAt { text: "/close", after: 0 });
     cut_off.line("elections close Board").exits(6).says("again with --hold-revealing");
 

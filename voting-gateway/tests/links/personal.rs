@@ -322,6 +322,7 @@ async fn the_key_of_a_replaced_link_cannot_end_a_proxy() {
     assert_eq!(house.gateway.post(&format!("{me}/proxies/1/decline"), Some(&by_key), json!({})).await.0, 401);
     assert_eq!(house.gateway.get(&me, Some(&by_key)).await.0, 401);
     assert!(card(&election, "2").await.link_use.unwrap().has_given_proxy);
+    assert!(card(&election, "1").await.link_use.unwrap().holds_proxies);
     house.gateway.stop().await;
 }
 

@@ -19,6 +19,9 @@ complete! {
         pub has_voted: bool,
         /// Whether somebody holds their proxy. They or the office can end it.
         pub has_given_proxy: bool,
+        /// Whether they hold proxies. Whoever gets the new link can use those.
+        #[serde(default)]
+        pub holds_proxies: bool,
         /// Whether a ballot was cast under a proxy that they hold.
         pub has_voted_as_proxy: bool,
         /// Whether the ledger takes no other key for them. A new link can then vote only on the device that has the present one.

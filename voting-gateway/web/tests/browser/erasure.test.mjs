@@ -46,6 +46,9 @@ test('an administrator exports and erases one member, and sets a retention perio
   await member.fill('ann@example.org');
   const [download] = await Promise.all([page.waitForEvent('download'), press('Download their data')]);
   assert.equal(JSON.parse(readFileSync(await download.path(), 'utf8')).rolls[0].title, 'Committee');
+  await page.route('**/members/export', (route) => route.fulfill({ json: { rolls: [], left_out: ['1'] } }), { times: 1 });
+  await press('Download their data');
+  await shows('One election has this number under another name');
   await press('Erase from the list');
   await confirm('Erase for good');
   await shows('They stay a voter in “Committee”');

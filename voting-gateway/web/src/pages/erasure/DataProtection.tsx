@@ -61,6 +61,7 @@ function OneMember(): ReactElement {
         <Button onClick={() => start('asking')}>{t('erase')}</Button>
       </div>
       {exporting.error && <AdminProblem error={exporting.error} />}
+      {exporting.data?.left_out?.length ? <Notice tone="warning">{t('leftOut', { count: exporting.data.left_out.length })}</Notice> : null}
       {erased && (
         <Notice tone="success" title={t('done', { member: erased.member })} urgent>
           <Remains remains={erased.remains} rolls={erased.still_on} copies={erased.former_copies} buckets={erased.buckets} />

@@ -30,6 +30,7 @@ impl Rolls {
         let mut used = Fields::<LinkUse> {
             has_voted: !voted_in.is_empty(),
             has_given_proxy: attendee.is_some_and(|attendee| attendee.proxy.is_some()),
+            holds_proxies: !holds.is_empty(),
             has_voted_as_proxy: votes.iter().any(|vote| holds.iter().any(|member| is_cast_by_proxy(vote, member))),
             // The device is of no concern to somebody who has nothing left to cast.
             is_tied_to_device: has_stuck_key && (can_vote_again || !holds.is_empty()),

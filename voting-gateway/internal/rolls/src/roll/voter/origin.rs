@@ -151,7 +151,7 @@ impl Voter {
     /// Gives the entry a new link. The old one's key goes on voting unless it [is revoked](crate::roll::Rolls::revoke_key), which a
     /// repair of the roll leaves out on purpose.
     pub fn renew_link(&mut self) {
-        self.origin.name_is_older |= self.has_moved();
+        self.origin.name_is_older = self.had_name_elsewhere();
         self.link = self.link.saturating_add(1);
         self.origin.renew();
     }
@@ -159,18 +159,18 @@ impl Voter {
     /// Returns the entry as it is added to a roll: no link that anybody has had leads to it.
     #[must_use]
     pub fn with_new_link(self) -> Self {
-        let mut origin = LinkOrigin { person: u32::from_le_bytes(random()), ..LinkOrigin::default() };
+        let name_is_older = self.had_name_elsewhere();
+        let mut origin = LinkOrigin { person: u32::from_le_bytes(random()), name_is_older, ..LinkOrigin::default() };
         origin.renew();
         Self { link: 0, origin, ..self }
     }
 
     /// Like [`Self::with_new_link`], for the roll of a replacement election, where it stays the same person's.
     pub(in crate::roll) fn carried_over(self) -> Self {
-        let LinkOrigin { person, made_for, name_is_older, .. } = self.origin;
+        let LinkOrigin { person, made_for, .. } = self.origin;
         let mut voter = self.with_new_link();
         voter.origin.person = person;
         voter.origin.made_for = made_for;
-        voter.origin.name_is_older = name_is_older;
         voter
     }
 
@@ -196,6 +196,11 @@ impl Voter {
         self.origin.made_for.zip(self.details()).is_some_and(|(first, now)| first.address != now.address)
     }
 
+    /// Whether the entry has had its name at another address, under this link or an earlier one.
+    fn had_name_elsewhere(&self) -> bool {
+        self.has_moved() || self.origin.name_is_older
+    }
+
     /// Whether they had another name when the link was made.
     pub fn is_renamed(&self) -> bool {
         let Some((first, now)) = self.origin.made_for.zip(self.details()) else { return false };
@@ -214,8 +219,7 @@ impl Voter {
 
     /// Whether this entry has got the address of its next holder, but still has the name of the last.
     pub fn is_passing_to(&self, next: &Self) -> bool {
-        let has_moved = self.has_moved() || self.origin.name_is_older;
-        has_moved && self.link_address() == next.link_address() && !may_be_rewritten(&self.name, &next.name)
+        self.had_name_elsewhere() && self.link_address() == next.link_address() && !may_be_rewritten(&self.name, &next.name)
     }
 
     pub(in crate::roll) fn details(&self) -> Option<Details> {
@@ -295,7 +299,9 @@ mod tests {
 
         let moved = Correction { email: buyer.email.clone(), ..new_link.clone() }.applied(&seller()).unwrap();
         let stored: Voter = serde_json::from_slice(&serde_json::to_vec(&moved).unwrap()).unwrap();
-        for entry in [new_link.applied(&stored).unwrap(), stored.clone().carried_over(), stored.clone()] {
+        for entry in
+            [new_link.applied(&stored).unwrap(), stored.clone().carried_over(), stored.clone().with_new_link(), stored.clone()]
+        {
             assert!(entry.is_stranger_to(&buyer));
             assert!(!entry.is_stranger_to(&Voter { name: "Ann Lee".to_owned(), ..buyer.clone() }));
         }
