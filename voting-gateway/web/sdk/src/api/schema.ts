@@ -9504,6 +9504,8 @@ export interface components {
             has_voted: boolean;
             /** @description Whether a ballot was cast under a proxy that they hold. */
             has_voted_as_proxy: boolean;
+            /** @description Whether they hold proxies. Whoever gets the new link can use those. */
+            holds_proxies: boolean;
             /** @description Whether the ledger takes no other key for them. A new link can then vote only on the device that has the present one. */
             is_tied_to_device: boolean;
             /** @description What can be done if the ballot or the device is somebody else's. */
@@ -11066,6 +11068,11 @@ export interface components {
              * @description When the export was made.
              */
             exported_at: string;
+            /**
+             * @description The ids of the elections whose entry under their number is left out, because it may be somebody else's. Omitted if there
+             *     are none.
+             */
+            left_out?: string[];
             /** @description Their entry in the member list. */
             member_list?: components["schemas"]["MemberItem"];
             /**
