@@ -1,1 +1,0 @@
-export{default}from"./chair.en-390da80d.js"

@@ -1,1 +1,0 @@
-export{default}from"./count.en-390da80d.js"

@@ -1,1 +1,0 @@
-export{default}from"./decisions.en-390da80d.js"

@@ -1,1 +1,0 @@
-export{default}from"./desk.en-390da80d.js"

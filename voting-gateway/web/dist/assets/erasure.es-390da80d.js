@@ -1,1 +1,0 @@
-export{default}from"./erasure.en-390da80d.js"

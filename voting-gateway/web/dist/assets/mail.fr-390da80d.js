@@ -1,1 +1,0 @@
-export{default}from"./mail.en-390da80d.js"

@@ -1,1 +1,0 @@
-export{default}from"./mailServer.en-390da80d.js"

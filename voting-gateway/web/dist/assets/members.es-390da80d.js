@@ -1,1 +1,0 @@
-export{default}from"./members.en-390da80d.js"

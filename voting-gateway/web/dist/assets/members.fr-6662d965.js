@@ -1,0 +1,1 @@
+export{default}from"./members.en-6662d965.js"

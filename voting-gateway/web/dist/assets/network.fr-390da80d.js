@@ -1,1 +1,0 @@
-export{default}from"./network.en-390da80d.js"

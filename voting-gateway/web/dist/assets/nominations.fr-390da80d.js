@@ -1,1 +1,0 @@
-export{default}from"./nominations.en-390da80d.js"

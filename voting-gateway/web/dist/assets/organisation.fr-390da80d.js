@@ -1,1 +1,0 @@
-export{default}from"./organisation.en-390da80d.js"

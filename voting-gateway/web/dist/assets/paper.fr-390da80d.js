@@ -1,1 +1,0 @@
-export{default}from"./paper.en-390da80d.js"

@@ -1,1 +1,0 @@
-export{default}from"./partners.en-390da80d.js"

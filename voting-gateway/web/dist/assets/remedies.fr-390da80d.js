@@ -1,1 +1,0 @@
-export{default}from"./remedies.en-390da80d.js"

@@ -1,0 +1,1 @@
+export{default}from"./remedies.en-6662d965.js"

@@ -1,1 +1,0 @@
-export{default}from"./start.en-390da80d.js"

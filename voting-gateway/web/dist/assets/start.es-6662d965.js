@@ -1,0 +1,1 @@
+export{default}from"./start.en-6662d965.js"

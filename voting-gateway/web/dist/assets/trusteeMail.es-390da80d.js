@@ -1,1 +1,0 @@
-export{default}from"./trusteeMail.en-390da80d.js"

@@ -1,1 +1,0 @@
-import{o as e}from"./settings-MNglff9H.js";import{dt as t}from"./ballot-y81RGGyl.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};

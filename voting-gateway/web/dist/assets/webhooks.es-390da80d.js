@@ -1,1 +1,0 @@
-export{default}from"./webhooks.en-390da80d.js"
