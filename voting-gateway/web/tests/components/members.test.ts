@@ -197,7 +197,14 @@ it('offers a new link when an address that was mailed changes, on the card and i
 
 it('says that a replaced link leaves its ballot standing, and what helps', async () => {
   const card = await api<Schemas['MemberCard']>('GET', `/members/1/card?election=${id}`);
-  const used = { has_voted: true, has_given_proxy: true, holds_proxies: true, has_voted_as_proxy: false, is_tied_to_device: false, remedy: 'paper' };
+  const used = {
+    has_voted: true,
+    has_given_proxy: true,
+    holds_proxies: true,
+    has_voted_as_proxy: false,
+    is_tied_to_device: false,
+    remedy: 'paper',
+  };
   const elections = card.elections.map((one) => ({ ...one, voter: { ...one.voter, link_use: used } }));
   intercept('GET', '/members/1/card', async () => Response.json({ ...card, elections }));
   await visit('/app/members/1');

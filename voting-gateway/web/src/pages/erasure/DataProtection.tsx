@@ -32,6 +32,7 @@ function OneMember(): ReactElement {
     mutationFn: () => exportMember(member),
     onSuccess: (data) => saveFile(new Blob([JSON.stringify(data, null, 2)], { type: 'application/json' }), 'member-data.json'),
   });
+  const leftOut = exporting.data?.left_out?.length ?? 0;
   const start = (next: 'typing' | 'asking'): boolean => {
     exporting.reset();
     setErased(undefined);
@@ -61,7 +62,7 @@ function OneMember(): ReactElement {
         <Button onClick={() => start('asking')}>{t('erase')}</Button>
       </div>
       {exporting.error && <AdminProblem error={exporting.error} />}
-      {exporting.data?.left_out?.length ? <Notice tone="warning">{t('leftOut', { count: exporting.data.left_out.length })}</Notice> : null}
+      {leftOut > 0 && <Notice tone="warning">{t('leftOut', { count: leftOut })}</Notice>}
       {erased && (
         <Notice tone="success" title={t('done', { member: erased.member })} urgent>
           <Remains remains={erased.remains} rolls={erased.still_on} copies={erased.former_copies} buckets={erased.buckets} />
