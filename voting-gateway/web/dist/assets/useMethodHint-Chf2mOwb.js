@@ -1,1 +1,0 @@
-import{o as e}from"./settings-DYImCN9L.js";import{dt as t}from"./ballot-CdaxhLPf.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};
