@@ -26,6 +26,8 @@ pub struct ListedVoter {
     pub email: Option<String>,
     pub language: Option<String>,
     pub postal: Option<String>,
+    /// In a copy of a roll: whether the entry has had this name at another address, and so may be passing to somebody else.
+    pub name_is_older: bool,
 }
 
 impl ListedVoter {

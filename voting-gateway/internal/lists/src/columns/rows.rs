@@ -220,5 +220,16 @@ pub(super) fn validate(place: &Place, raw: RawVoter) -> Result<ListedVoter, Issu
         check_paragraph(postal, MAX_POSTAL_BYTES).map_err(|reason| issue(Kind::PostalText, postal).with(reason))?;
     }
     let Place { sheet, line } = place.clone();
-    Ok(ListedVoter { line, sheet, label, name, weight: raw.weight, key: None, email, language: raw.language, postal })
+    Ok(ListedVoter {
+        line,
+        sheet,
+        label,
+        name,
+        weight: raw.weight,
+        key: None,
+        email,
+        language: raw.language,
+        postal,
+        name_is_older: false,
+    })
 }

@@ -43,14 +43,7 @@ impl Erasures {
         let labels = known.as_ref().map_or_else(|| BTreeSet::from([label]), |known| known.labels.iter().cloned().collect());
         let mut listings = self.listings(&labels).await?;
         // A roll may have the number's earlier holder, or a later one.
-        let mut strangers = BTreeSet::new();
-        for Listing { voter, .. } in &listings {
-            if known.as_ref().is_some_and(|known| voter.is_stranger_to(&known.voter)) {
-                strangers.insert((voter.name.clone(), voter.fingerprint()));
-            }
-        }
-        // A copy of a roll has the same entry, but not the history that gives it away.
-        let is_strangers = |listing: &mut Listing| strangers.contains(&(listing.voter.name.clone(), listing.voter.fingerprint()));
+        let is_strangers = |listing: &mut Listing| known.as_ref().is_some_and(|known| listing.voter.is_stranger_to(&known.voter));
         let left_out = listings.extract_if(.., is_strangers).map(|listing| listing.election.id()).collect();
         let newest = listings.last().map(|listing| &listing.voter);
         let mut parts = Vec::new();

@@ -171,6 +171,7 @@ fn new(listed: &ListedVoter, decimals: u8) -> Voter {
     let weight = Weight::whole(1).in_parts(decimals);
     let mut voter = Voter { weight, decimals, key: listed.key, ..Voter::new(listed.label.clone()) };
     apply_listed(&mut voter, listed);
+    voter.origin.name_is_older = listed.name_is_older;
     voter.with_new_link()
 }
 

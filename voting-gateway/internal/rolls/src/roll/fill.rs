@@ -81,10 +81,21 @@ impl Rolls {
 impl Voter {
     /// Appends the voter's details to a list. Their link and their bounces stay behind.
     pub fn copy_into(self, list: &mut List) {
+        let name_is_older = self.had_name_elsewhere();
         let Self { label, name, weight: units, decimals, email, language, postal, .. } = self;
         let (line, name) = (list.voters.len() as u64 + 1, Some(name).filter(|name| !name.is_empty()));
         list.decimals = list.decimals.max(decimals);
         let weight = Some(Weight { units, decimals });
-        list.voters.push(ListedVoter { line, label, name, weight, email, language, postal, ..ListedVoter::default() });
+        list.voters.push(ListedVoter {
+            line,
+            label,
+            name,
+            weight,
+            email,
+            language,
+            postal,
+            name_is_older,
+            ..ListedVoter::default()
+        });
     }
 }

@@ -36,7 +36,7 @@ pub struct LinkOrigin {
     made_for: Option<Details>,
     /// Whether the entry had this name at another address before its link was replaced, which `made_for` no longer shows.
     #[serde(skip_serializing_if = "is_default")]
-    name_is_older: bool,
+    pub(in crate::roll) name_is_older: bool,
 }
 
 /// Short hashes of a name and an address. They show a change without keeping what was corrected.
@@ -197,7 +197,7 @@ impl Voter {
     }
 
     /// Whether the entry has had its name at another address, under this link or an earlier one.
-    fn had_name_elsewhere(&self) -> bool {
+    pub(in crate::roll) fn had_name_elsewhere(&self) -> bool {
         self.has_moved() || self.origin.name_is_older
     }
 
