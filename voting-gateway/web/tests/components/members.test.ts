@@ -211,7 +211,7 @@ it('says that a replaced link leaves its ballot standing, and what helps', async
   await press('Replace the link', await part());
   await sees('it still counts. If it was not theirs, have them vote on paper.');
   await sees('they can take it back with the new link');
-  await sees('They hold proxies, which whoever gets the new link can use.');
+  await sees('They hold proxies for other members, and anyone with the new link can use them.');
 });
 
 it('does not call a draft ready while the member list has another address', async () => {
