@@ -1,1 +1,0 @@
-import{ft as e,rn as r,vn as n}from"./application-DwHFKGow.js";import"./index-CifJvgpO.js";/* empty css              */import{t}from"./BackupSetup-DD42pKMo.js";var i=n();function a(){let n=r();return i.jsx(e,{title:n(`start.steps.backup.name`),lead:n(`start.steps.backup.lead`),children:i.jsx(t,{})})}export{a as default};

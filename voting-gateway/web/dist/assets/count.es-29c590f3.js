@@ -1,0 +1,1 @@
+export{default}from"./count.en-29c590f3.js"

@@ -1,0 +1,1 @@
+export{default}from"./desk.en-29c590f3.js"

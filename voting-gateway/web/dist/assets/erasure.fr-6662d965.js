@@ -1,1 +1,0 @@
-export{default}from"./erasure.en-6662d965.js"

@@ -1,1 +1,0 @@
-export{default}from"./mail.en-6662d965.js"

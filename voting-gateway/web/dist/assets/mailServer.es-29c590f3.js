@@ -1,0 +1,1 @@
+export{default}from"./mailServer.en-29c590f3.js"

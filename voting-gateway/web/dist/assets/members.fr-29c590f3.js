@@ -1,0 +1,1 @@
+export{default}from"./members.en-29c590f3.js"

@@ -1,1 +1,0 @@
-export{default}from"./paper.en-6662d965.js"

@@ -1,0 +1,1 @@
+export{default}from"./start.en-29c590f3.js"

@@ -1,1 +1,0 @@
-export{default}from"./trusteeMail.en-6662d965.js"

@@ -1,1 +1,0 @@
-import{o as e}from"./settings-Bxtqpspg.js";import{dt as t}from"./ballot-DPoKfI6r.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};
