@@ -26,6 +26,8 @@ fn neither_a_figure_nor_the_absent_are_elected() {
         ("Candidate,Votes|Cyd (withdrawn),9|Ada,5|Bob,2", "Cyd (withdrawn)"),
         ("Party,Votes|Ada,10|Bob,7|Members on the roll,30", "Members on the roll"),
         ("Candidate,Votes|Ada,50|Bob,45|Membership,210", "Membership"),
+        ("Candidate,Votes|Ada,50|Bob,40|,|Year,2027", "Year"),
+        ("Partij;Stemmen|Ada;120|Bob;88|Blanco;12|Opgeroepen;728", "Opgeroepen"),
         ("Candidate,Votes|Ada,20|Bob,18|Arrived after the deadline,23", "Arrived after the deadline"),
     ] {
         assert_has(&plain("", text).unwrap_err(), &format!("is `{name}` a candidate?"));
@@ -121,6 +123,14 @@ fn a_doubtful_name_takes_no_spare_seat_and_hides_behind_no_other() {
     let text = "Candidate,Votes|Cyd (withdrawn),9|Ada,5|Bob,2";
     assert_eq!(outcome(withdrawn(), text, &ReadOptions::default()).unwrap().0, "Ada");
     assert_has(&outcome(withdrawn(), &format!("{text}|Membership,210"), &ReadOptions::default()).unwrap_err(), "without it Ada");
+}
+
+#[test]
+fn an_order_for_ties_may_name_the_absent() {
+    let mut rules = Rules::of(Plurality);
+    rules.tie_order = names(&["Bob", "Absent", "Ada"]);
+    let text = "Voter,Choice|a,Ada|b,Absent|c,Ada|d,Bob|e,Bob";
+    assert_eq!(outcome(FileCounter::new(rules, read_rules("")), text, &ReadOptions::default()).unwrap().0, "Bob");
 }
 
 #[test]

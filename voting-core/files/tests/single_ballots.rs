@@ -319,7 +319,7 @@ fn the_tables_of_several_offices_are_not_one_vote() {
 fn rows_and_names_that_may_not_be_what_they_seem_get_a_note() {
     for (text, note) in [
         ("Candidate,Votes|Ada,50|Bob,45|Membership,21", "`Membership` is counted as a name"),
-        ("Candidate,Votes|Ada,40|Bob,50|,|Year,2027", "`Year` is counted as a name"),
+        ("Candidate,Votes|Ada,40|Bob,50|,|Year,27", "`Year` is counted as a name"),
         ("Partij;Stemmen|Rood;1204|Blauw;880|Blanco;12|Kiesdeler;728", "`Kiesdeler` is counted as a name"),
         ("Candidate,Votes|Ada,20|Bob,18|Want of official mark,3", "`Want of official mark` is counted as a name"),
         ("Candidate,Votes|Ada,20|Bob,18|Arrived after the deadline,3", "`Arrived after the deadline` is counted as a name"),

@@ -101,20 +101,30 @@ impl BallotFile {
             })
             .collect();
         let placed = |option: &u16| places.get(usize::from(*option)).copied().flatten();
-        match &mut self.ballots {
-            Ballots::Rankings(ballots) => ballots.iter_mut().for_each(|ballot| ballot.ranking = ballot.ranking.renumbered(&places)),
-            Ballots::Scores(ballots) => {
-                for ballot in ballots {
-                    ballot.scores = ballot.scores.iter().filter_map(|(option, score)| Some((placed(option)?, *score))).collect();
-                }
-            }
-        }
+        self.renumber_ballots(&places);
         let mut places = places.iter();
         self.candidates.retain(|_| places.next().is_some_and(Option::is_some));
         self.withdrawn = self.withdrawn.iter().filter_map(placed).collect();
         self.tie_order = self.tie_order.iter().filter_map(placed).collect();
         self.doubts = self.doubts.iter().filter_map(|doubt| Some(Doubt { option: placed(&doubt.option)?, ..*doubt })).collect();
         self
+    }
+
+    /// Moves the marks for each candidate to their new place, and drops those for a candidate without one.
+    pub(crate) fn renumber_ballots(&mut self, places: &[Option<u16>]) {
+        let placed = |option: &u16| places.get(usize::from(*option)).copied().flatten();
+        match &mut self.ballots {
+            Ballots::Rankings(ballots) => {
+                for ballot in ballots {
+                    ballot.ranking = ballot.ranking.renumbered(places);
+                }
+            }
+            Ballots::Scores(ballots) => {
+                for ballot in ballots {
+                    ballot.scores = ballot.scores.iter().filter_map(|(option, score)| Some((placed(option)?, *score))).collect();
+                }
+            }
+        }
     }
 }
 

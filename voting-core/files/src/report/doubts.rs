@@ -120,24 +120,18 @@ fn without_votes_for(mut file: BallotFile, names: &[String]) -> BallotFile {
             .get(usize::from(option))
             .is_some_and(|name| names.contains(name) && (says_absent(name) || names_a_figure(name)))
     };
+    // As blank ballots, these would still count towards a quorum.
     match &mut file.ballots {
         Ballots::Rankings(ballots) => {
-            // As blank ballots, they would still count towards a quorum.
             ballots.retain(|ballot| ballot.ranking.is_empty() || !ballot.ranking.options().all(is_no_ballot));
-            for ballot in ballots {
-                ballot.ranking = ballot.ranking.renumbered(&places);
-            }
         }
         Ballots::Scores(ballots) => {
             ballots.retain(|ballot| {
                 let mut scored = ballot.scores.iter().filter(|(_, score)| *score > 0).peekable();
                 scored.peek().is_none() || !scored.all(|(option, _)| is_no_ballot(*option))
             });
-            let stays = |option: u16| places.get(usize::from(option)).is_some_and(Option::is_some);
-            for ballot in ballots {
-                ballot.scores = ballot.scores.iter().copied().filter(|(option, _)| stays(*option)).collect();
-            }
         }
     }
+    file.renumber_ballots(&places);
     file
 }

@@ -62,19 +62,24 @@ fn is_a_full_name(label: &str) -> bool {
 pub(super) struct OddNames {
     /// The last line of the names that follow each other from the top, without an empty line, a total or blank ballots between them.
     end_of_names: u64,
+    /// The number of those names, and their votes.
+    names: usize,
+    votes: u64,
     /// Whether the first candidate has a phrase, as the options of a poll do.
     begins_with_phrase: Option<bool>,
     /// The line and label of the first such rows.
     pub(super) found: Vec<(u64, String)>,
-    /// The labels whose own words make them odd, folded. Real names stand apart too often for that to stop a count.
+    /// The labels whose words or number make them odd, folded. Real names stand apart too often for that alone to stop a count.
     pub(super) doubted: HashSet<String>,
 }
 
 impl OddNames {
     /// Records that a row has a name, even one that cannot be odd.
-    pub(super) fn pass(&mut self, line: u64) {
-        if self.end_of_names == 0 || line <= self.end_of_names + 1 {
-            self.end_of_names = line;
+    pub(super) fn pass(&mut self, entry: &Entry<'_>) {
+        if self.end_of_names == 0 || entry.line <= self.end_of_names + 1 {
+            self.end_of_names = entry.line;
+            self.names += 1;
+            self.votes = self.votes.saturating_add(entry.votes);
         }
     }
 
@@ -98,7 +103,9 @@ impl OddNames {
         if self.found.len() <= MAX_NOTES {
             self.found.push((entry.line, clip(entry.name)));
         }
-        if reads_oddly && self.doubted.len() < MAX_LABELS {
+        // A figure about the whole vote, such as the size of the roll, is seldom below the votes that were cast.
+        let outweighs_names = is_apart && self.names > 1 && entry.votes > self.votes;
+        if (reads_oddly || outweighs_names) && self.doubted.len() < MAX_LABELS {
             self.doubted.insert(text);
         }
     }

@@ -385,7 +385,7 @@ impl Subtotals {
 
     /// Records a row that may be no candidate's.
     fn check_is_a_name(&mut self, entry: &Entry<'_>) {
-        self.odd_names.pass(entry.line);
+        self.odd_names.pass(entry);
         let name = entry.name;
         if entry.votes == 0 || side(name).is_some() || is_pool(name) || stands_for_others(name) {
             return;
