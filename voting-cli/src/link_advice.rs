@@ -78,8 +78,8 @@ pub(crate) fn warn_of_use(election: &Election, voter: &CardVoter, out: &Output) 
     }
     if used.holds_proxies {
         out.warn(format!(
-            "they hold proxies, which whoever gets the new link can use. If their number has passed to somebody else, end each one \
-             first: voting elections proxy {id} MEMBER --revoke"
+            "they hold proxies for other members, and anyone with the new link can use them. If their number now belongs to \
+             somebody else, end each proxy first: voting elections proxy {id} MEMBER --revoke"
         ));
     }
     if used.has_voted_as_proxy {

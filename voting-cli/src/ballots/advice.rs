@@ -88,7 +88,9 @@ impl From<FileCountError> for CliError {
             FileCountError::NoScores { .. } => {
                 "choose another --method, or give a table with a column per candidate and scores in its cells".into()
             }
-            FileCountError::Doubt { .. } => "list the candidates with --candidates; if a column holds other data, naming theirs with --candidate-columns works too".into(),
+            FileCountError::Doubt { .. } => {
+                "list the candidates with --candidates or, if each has a column, with --candidate-columns".into()
+            }
             FileCountError::SeveralMarks { seats } => format!(
                 "say how many marks a ballot may have, in a file for --rules: `marks = {seats}` for one per seat, or `marks = 1` \
                  for a single vote; if there is no limit, say --method approval"

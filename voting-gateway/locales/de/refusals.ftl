@@ -28,6 +28,8 @@ refusal-needs-weights = Die Regeln von „{ $title }“ verlangen eine Zählung 
 refusal-not-alone = Mit Dafür oder Dagegen lässt sich nur über jemanden abstimmen, der allein für einen Sitz kandidiert.
 refusal-not-alone-or-rules = Mit Dafür oder Dagegen lässt sich nur über jemanden abstimmen, der allein für einen Sitz kandidiert. Außerdem dürfen die Regeln weder Quoten noch eine Beschränkung auf ein Amt noch eigene Nein-Stimmen vorsehen.
 refusal-proxy-no-member = Hier dürfen nur Mitglieder bevollmächtigt werden.
+refusal-renamed-holds-proxies = { $name } hält Vollmachten für „{ $title }“. Durch diese Änderung könnten sie an jemand anderen übergehen. Beenden Sie zuerst diese Vollmachten. Ist es weiterhin dieselbe Person, tragen Sie sie danach wieder ein.
+refusal-renamed-gave-proxy = { $name } hat für „{ $title }“ eine Vollmacht erteilt. Nach dieser Änderung könnte sie für die Stimme einer anderen Person gelten. Beenden Sie zuerst diese Vollmacht. Ist es weiterhin dieselbe Person, tragen Sie sie danach wieder ein.
 
 refusal-retract-after-run-off = Für die Sitze, die dieser Stichentscheid offen ließ, wurde schon eine Stichwahl aufgerufen. Er lässt sich deshalb nicht mehr zurücknehmen.
 refusal-no-casting-vote = Die Regeln der Versammlung sehen keinen Stichentscheid vor. Bei Stimmengleichheit ist nichts beschlossen, oder es wird neu abgestimmt.

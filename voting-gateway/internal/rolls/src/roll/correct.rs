@@ -4,6 +4,7 @@
 //! can still be corrected, because a wrong address often shows only when mail bounces.
 
 use voting_api::codes::Code;
+use voting_core::election::Phase;
 use voting_core::ids::ElectionId;
 use voting_core::seams::{Store, StoreError};
 use voting_core::state::ElectionState;
@@ -52,7 +53,7 @@ async fn store_undeliverable(
 }
 
 impl Rolls {
-    /// Corrects a voter. The weight can change only until the roll is fixed.
+    /// Corrects a voter. The weight can change only until the roll is fixed, and an entry with proxies cannot change hands.
     pub async fn correct_voter(&self, id: ElectionId, label: &str, correction: &Correction) -> Result<Voter, Problem> {
         let store = self.store.as_ref();
         let may_change = || check_changeable(self.ledgers.election(&id.to_string(), true)?.as_ref());
@@ -66,11 +67,36 @@ impl Rolls {
             if (voter.weight, voter.decimals) != (stored.weight, stored.decimals) {
                 may_change()?;
             }
+            if stored.may_change_hands(&voter) {
+                self.check_has_no_proxies(id, &stored).await?;
+            }
             if voter == stored || replace(store, id, (&stored, version), voter.clone()).await? {
                 return Ok(voter);
             }
         }
         Err(Problem::new(Code::ChangedMeanwhile, "somebody else is changing this voter; check again"))
+    }
+
+    /// The ledger ties a proxy to a member number, so the number's next holder would inherit it.
+    async fn check_has_no_proxies(&self, id: ElectionId, voter: &Voter) -> Result<(), Problem> {
+        let election = self.ledgers.current(id)?;
+        if election.terms().proxies().is_none() || election.phase() > Phase::Open {
+            return Ok(());
+        }
+        // Another gateway may just have recorded one.
+        self.ledgers.catch_up(id).await?;
+        let election = self.ledgers.current(id)?;
+        let pseudonym = self.secret(id).await?.pseudonym(&voter.label);
+        let Some(attendee) = election.attendance().member(&pseudonym) else { return Ok(()) };
+        let refusal = if !attendee.holds.is_empty() {
+            "refusal-renamed-holds-proxies"
+        } else if attendee.proxy.is_some() {
+            "refusal-renamed-gave-proxy"
+        } else {
+            return Ok(());
+        };
+        let name = if voter.name.is_empty() { &voter.label } else { &voter.name };
+        Err(Problem::worded(Code::OutOfOrder, refusal, &[("name", name), ("title", &election.definition().title)]))
     }
 
     /// Removes a voter before the roll is fixed. Returns the number of remaining voters.

@@ -197,7 +197,7 @@ impl Voter {
     }
 
     /// Whether the entry has had its name at another address, under this link or an earlier one.
-    pub(in crate::roll) fn had_name_elsewhere(&self) -> bool {
+    pub fn had_name_elsewhere(&self) -> bool {
         self.has_moved() || self.origin.name_is_older
     }
 
@@ -220,6 +220,27 @@ impl Voter {
     /// Whether this entry has got the address of its next holder, but still has the name of the last.
     pub fn is_passing_to(&self, next: &Self) -> bool {
         self.had_name_elsewhere() && self.link_address() == next.link_address() && !may_be_rewritten(&self.name, &next.name)
+    }
+
+    /// Whether this entry may have got the name of its next holder, but still has the address of the last.
+    pub fn has_address_before(&self, next: &Self) -> bool {
+        self.is_renamed() && self.link_address() != next.link_address()
+    }
+
+    /// Whether a correction may give this entry to somebody else. Whatever the order of the steps, one of them changes the name.
+    pub(in crate::roll) fn may_change_hands(&self, corrected: &Self) -> bool {
+        if self.name == corrected.name {
+            // A name that passed for a corrected typo has now got another address too.
+            return self.origin.person != corrected.origin.person;
+        }
+        // Without a name, any later one would pass for a correction.
+        if corrected.name.is_empty() {
+            return true;
+        }
+        if self.had_name_elsewhere() || self.link_address() != corrected.link_address() {
+            return !may_be_rewritten(&self.name, &corrected.name);
+        }
+        !may_be_corrected(&self.name, &corrected.name)
     }
 
     pub(in crate::roll) fn details(&self) -> Option<Details> {
@@ -312,6 +333,35 @@ mod tests {
         let passed_on = Correction { email: buyer.email.clone(), ..Correction::default() }.applied(&name_first).unwrap();
         let married = Voter { name: "Ben Lee".to_owned(), ..buyer };
         assert!(!renamed.is_stranger_to(&married) && !passed_on.is_stranger_to(&married));
+    }
+
+    #[test]
+    fn an_entry_changes_hands_in_whatever_order_its_details_change() {
+        // Each step is a name, an email address, and whether the link is replaced.
+        let changes_hands = |steps: &[(Option<&str>, Option<&str>, bool)]| {
+            let mut voter = seller().with_new_link();
+            steps.iter().any(|(name, email, has_new_link)| {
+                let (name, email) = (name.map(str::to_owned), email.map(str::to_owned));
+                let correction = Correction { name, email, has_new_link: *has_new_link, ..Correction::default() };
+                let corrected = correction.applied(&voter).unwrap();
+                std::mem::replace(&mut voter, corrected.clone()).may_change_hands(&corrected)
+            })
+        };
+        let moved = (None, Some("other@example.org"), false);
+        let new_link = (None, None, true);
+        for name in ["Ben Ott", "Ann Lie"] {
+            let renamed = (Some(name), None, false);
+            assert!(changes_hands(&[(renamed.0, moved.1, false)]), "{name}");
+            assert!(changes_hands(&[renamed, moved]), "{name}");
+            assert!(changes_hands(&[moved, renamed]), "{name}");
+            assert!(changes_hands(&[moved, new_link, renamed]), "{name}");
+        }
+        assert!(changes_hands(&[(Some("Ben Ott"), None, false)]));
+        assert!(changes_hands(&[(Some(""), None, false)]));
+        assert!(!changes_hands(&[moved, new_link]));
+        assert!(!changes_hands(&[(Some("Ann Lie"), None, false), new_link]));
+        assert!(!changes_hands(&[(Some("Ann Ott (Lee)"), moved.1, false)]));
+        assert!(!changes_hands(&[moved, (Some("Ann Ott (Lee)"), None, false)]));
     }
 
     #[test]
