@@ -134,16 +134,15 @@ fn a_number_that_passes_on_in_two_steps_gets_a_new_link() {
     // A new link between the two steps does not make the entry the next holder's.
     admin.line("members edit 2 --email kim@example.org --update-rolls").exits(0);
     admin.line("elections proxy Board 1 --holder 2").exits(0);
-    admin
-        .line("members code 2 --election Board --new-link")
-        .exits(0)
-        .says("they hold proxies, which whoever gets the new link can use");
+    admin.line("members code 2 --election Board --new-link").exits(0).says("anyone with the new link can use them");
     admin.line("elections create --title Second --open --candidate Ada --candidate Bob").exits(0);
     admin.line("voters fill Second --from Board").exits(0);
     admin.run(&["members", "edit", "2", "--name", "Kim Roe"]).exits(0).says("still has the old name. To update it");
     let exported = admin.json(&["members", "export", "2"]).to_string();
     assert!(!exported.contains("Ben Ott"), "{exported}");
-    admin.line("members export 2").exits(0).says("has their number under another name, so that entry is left out");
+    admin.line("members export 2").exits(0).says("an entry is left out because it may be somebody else's");
+    admin.line("members edit 2 --update-rolls").exits(3).says("Ben Ott holds proxies in `Board`");
+    admin.line("elections proxy Board 1 --revoke").exits(0);
     admin.line("members edit 2 --update-rolls").exits(0).says("has the new name now");
     let exported = admin.json(&["members", "export", "2"]).to_string();
     assert!(exported.contains("Board") && !exported.contains("Ben Ott"), "{exported}");

@@ -327,6 +327,55 @@ async fn the_key_of_a_replaced_link_cannot_end_a_proxy() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn no_proxy_passes_on_with_a_number() {
+    let house = House::start().await;
+    let election = house.election(json!({"proxies": {"most_held": 2}}), &["publish", "open"]).await;
+    election.record_proxy_full("2", Some("1")).await.unwrap();
+    for (label, name, refusal) in [("1", "Ann Lee", "Ann Lee holds proxies"), ("2", "Ben Ott", "Ben Ott has given a proxy")] {
+        for email in [Some("di@example.org".to_owned()), None] {
+            let facts = VoterFacts { name: Some("Di Ng".to_owned()), email, ..VoterFacts::default() };
+            let error = election.correct_voter(label, &facts).await.unwrap_err().to_string();
+            assert!(error.contains(refusal), "{error}");
+            assert_eq!(card(&election, label).await.name, name);
+        }
+    }
+    correct(&election, "1", Some("Ann Ng (Lee)"), Some("ng@example.org")).await;
+    correct(&election, "3", Some("Eve Poe"), Some("eve@example.org")).await;
+
+    election.record_proxy_full("2", None).await.unwrap();
+    correct(&election, "1", Some("Di Fox"), Some("di@example.org")).await;
+    correct(&election, "2", Some("Flo Roe"), Some("flo@example.org")).await;
+    house.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_export_shows_nothing_of_the_last_holder_of_a_number() {
+    let house = House::start().await;
+    let members = house.office.members();
+    let export = async |member: &str| {
+        let export = members.export_full(member).await.unwrap();
+        (export.rolls.len(), export.left_out.len())
+    };
+    let untouched = house.election(json!({}), &["publish"]).await;
+    let address_first = house.election(json!({}), &["publish"]).await;
+    correct(&address_first, "3", None, Some("di@example.org")).await;
+    let name_first = house.election(json!({}), &["publish"]).await;
+    correct(&name_first, "3", Some("Di Ng"), None).await;
+    members.import(&MemberImport::new(format!("{BUYER}1;Ann Lee;ann@example.org;Flat 1\n"))).await.unwrap();
+    assert_eq!(export("3").await, (0, 3));
+
+    members.erase_full("3").await.unwrap();
+    assert_eq!(export("di@example.org").await, (0, 1));
+
+    correct(&untouched, "3", Some("Di Ng"), Some("di@example.org")).await;
+    assert_eq!(export("di@example.org").await, (1, 1));
+    let newest = house.election(json!({}), &[]).await;
+    correct(&newest, "3", Some("Di Ng"), Some("di@example.org")).await;
+    assert_eq!(export("3").await, (2, 2));
+    house.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_representatives_key_stops_with_their_link() {
     let house = House::start().await;
     let new = json!({"title": "Spring", "secrecy": "open", "proxies": {"most_held": 2}, "rules": {"outside_holders": true}});

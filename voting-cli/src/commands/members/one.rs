@@ -39,7 +39,7 @@ pub(super) async fn export(args: ExportArgs, members: &Members, out: &Output) ->
     let export = members.export_full(args.member).await?;
     for id in &export.left_out {
         out.warn(format!(
-            "the roll of {id} has their number under another name, so that entry is left out. Check whether it is theirs"
+            "an entry is left out because it may be somebody else's. To see whether it is theirs: voting voters list {id}"
         ));
     }
     out.result(&export, || format!("{:#}", serde_json::json!(export)))
@@ -50,7 +50,9 @@ pub(super) async fn erase(args: EraseArgs, members: &Members, out: &Output) -> R
     args.consent.confirm(out, &format!("Erase {member} from the member list? This cannot be undone."), "nothing was erased")?;
     let erased = members.erase_full(member).await?;
     out.result(&erased, || {
-        let roll = |title: &String| format!("  - They are on the roll of `{title}` until that election is erased.\n");
+        let roll = |title: &String| {
+            format!("  - The roll of `{title}` keeps the entry under their number or address until that election is erased.\n")
+        };
         let rolls: String = erased.still_on.iter().map(roll).collect();
         format!(
             "Erased {member} from the member list.\nWhat remains:\n{rolls}{}",

@@ -48,10 +48,10 @@ test('an administrator exports and erases one member, and sets a retention perio
   assert.equal(JSON.parse(readFileSync(await download.path(), 'utf8')).rolls[0].title, 'Committee');
   await page.route('**/members/export', (route) => route.fulfill({ json: { rolls: [], left_out: ['1'] } }), { times: 1 });
   await press('Download their data');
-  await shows('One election lists a different name for this member number');
+  await shows('One election may list somebody else under this number or address');
   await press('Erase from the list');
   await confirm('Erase for good');
-  await shows('They stay a voter in “Committee”');
+  await shows('“Committee” keeps the entry under their number or address');
   await openSetting(page, 'Retention');
   await page.getByLabel('Days to keep the data').fill('90');
   await press('Set the period');

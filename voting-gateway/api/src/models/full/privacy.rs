@@ -106,7 +106,7 @@ with_views! {
     added #[derive(Default)]
     released #[cfg_attr(not(feature = "exhaustive"), non_exhaustive)]
     pub struct MemberErased {
-        /// The titles of the elections and meetings whose rolls still have them.
+        /// The titles of the elections and meetings whose rolls still have an entry under their number or address.
         pub still_on: Vec<String>,
         /// What else the server could not erase.
         pub remains: Vec<Remainder>,

@@ -40,20 +40,21 @@ impl Erasures {
         let label = typed_label(typed);
         let member = self.members.find(&label).await?.map(|(member, _)| member);
         let known = self.members.known(&label).await?;
-        let labels = known.as_ref().map_or_else(|| BTreeSet::from([label]), |known| known.labels.iter().cloned().collect());
+        let labels = known.as_ref().map_or_else(|| BTreeSet::from([label.clone()]), |known| known.labels.iter().cloned().collect());
         let mut listings = self.listings(&labels).await?;
+        let described = known.as_ref().map(|known| known.voter.clone()).or_else(|| described_by_rolls(&listings, &label));
         // A roll may have the number's earlier holder, or a later one.
-        let is_strangers = |listing: &mut Listing| known.as_ref().is_some_and(|known| listing.voter.is_stranger_to(&known.voter));
-        let left_out = listings.extract_if(.., is_strangers).map(|listing| listing.election.id()).collect();
-        let newest = listings.last().map(|listing| &listing.voter);
+        let is_left_out = |listing: &mut Listing| described.as_ref().is_none_or(|person| may_show_another(&listing.voter, person));
+        let left_out: Vec<ElectionId> = listings.extract_if(.., is_left_out).map(|listing| listing.election.id()).collect();
         let mut parts = Vec::new();
         for (election, on_roll) in self.entries_in_calls(&labels).await? {
-            // Of somebody who has left the member list, only the rolls say who they are.
-            let described = known.as_ref().map(|known| &known.voter).or(on_roll.as_ref()).or(newest);
-            let subject = DataSubject::new(labels.clone(), described, on_roll.as_ref());
+            let on_roll = on_roll.filter(|_| !left_out.contains(&election.id()));
+            // Of somebody who has left the member list, the election's own roll knows best who they were at the time.
+            let person = known.as_ref().map(|known| &known.voter).or(on_roll.as_ref()).or(described.as_ref());
+            let subject = DataSubject::new(labels.clone(), person, on_roll.as_ref());
             parts.extend(nominations::of_member(self.store.as_ref(), &election, &subject).await?);
         }
-        if member.is_none() && listings.is_empty() && parts.is_empty() {
+        if member.is_none() && listings.is_empty() && left_out.is_empty() && parts.is_empty() {
             return Err(Problem::new(Code::UnknownMember, "neither the member list nor any roll has this number or address"));
         }
         Ok(Dossier { member, listings, left_out, nominations: parts })
@@ -131,6 +132,18 @@ impl Erasures {
             None => Ok(None),
         }
     }
+}
+
+/// Returns the newest entry that says who somebody outside the member list is. `label` is the number or address that was asked for.
+fn described_by_rolls(listings: &[Listing], label: &str) -> Option<Voter> {
+    // An address that an entry got later may be that of its next holder.
+    let describes = |voter: &&Voter| voter.label == label || !voter.had_name_elsewhere();
+    listings.iter().map(|listing| &listing.voter).rfind(describes).cloned()
+}
+
+/// Whether a roll's entry may have the name or the address of somebody other than this person.
+fn may_show_another(entry: &Voter, person: &Voter) -> bool {
+    entry.is_stranger_to(person) || person.is_passing_to(entry) || entry.has_address_before(person)
 }
 
 fn recipient_of(mail: &Delivery) -> Voter {

@@ -11055,7 +11055,7 @@ export interface components {
             former_copies?: string[];
             /** @description What else the server could not erase. */
             remains: components["schemas"]["Remainder"][];
-            /** @description The titles of the elections and meetings whose rolls still have them. */
+            /** @description The titles of the elections and meetings whose rolls still have an entry under their number or address. */
             still_on: string[];
         };
         /**
