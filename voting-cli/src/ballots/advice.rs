@@ -89,7 +89,9 @@ impl From<FileCountError> for CliError {
                 "choose another --method, or give a table with a column per candidate and scores in its cells".into()
             }
             FileCountError::Doubt { .. } => {
-                "list the candidates with --candidates or, if each has a column, with --candidate-columns".into()
+                "delete any row that is only a figure, or else list the candidates with --candidates, or their columns with \
+                 --candidate-columns"
+                    .into()
             }
             FileCountError::SeveralMarks { seats } => format!(
                 "say how many marks a ballot may have, in a file for --rules: `marks = {seats}` for one per seat, or `marks = 1` \

@@ -104,6 +104,9 @@ fn the_absent_do_not_make_up_a_quorum() {
         assert_has(&outcome(quorate(), text, &ReadOptions::default()).unwrap_err(), "without it nobody");
         assert_eq!(outcome(quorate(), text, &listing(&["Ada", "Bob"])).unwrap().0, "", "{text}");
     }
+    let columns = ReadOptions { candidate_columns: names(&["Ada", "Bob"]), ..ReadOptions::default() };
+    assert_eq!(outcome(quorate(), "Member,Ada,Bob,Absent|a,x,,|b,,,x|d,,x,|e,x,,", &columns).unwrap().0, "");
+    assert_eq!(outcome(quorate(), "Member,Ada,Bob,Absent|a,x,,no|b,,,no|d,,x,no|e,x,,no", &columns).unwrap().0, "Ada");
 }
 
 #[test]
@@ -122,7 +125,7 @@ fn a_doubtful_name_takes_no_spare_seat_and_hides_behind_no_other() {
     let withdrawn = || FileCounter::new(Rules { withdrawn: names(&["Cyd (withdrawn)"]), ..Rules::of(Plurality) }, read_rules(""));
     let text = "Candidate,Votes|Cyd (withdrawn),9|Ada,5|Bob,2";
     assert_eq!(outcome(withdrawn(), text, &ReadOptions::default()).unwrap().0, "Ada");
-    assert_has(&outcome(withdrawn(), &format!("{text}|Membership,210"), &ReadOptions::default()).unwrap_err(), "without it Ada");
+    assert_has(&outcome(withdrawn(), &format!("{text}|Membership,210"), &ReadOptions::default()).unwrap_err(), "without them Ada");
 }
 
 #[test]
@@ -149,6 +152,8 @@ fn neither_an_empty_row_nor_one_word_of_a_name_casts_doubt_on_a_winner() {
     }
     assert_eq!(plain("", "Option,Votes|Raise the membership fee,10|Keep the fee,7").unwrap().0, "Raise the membership fee");
     assert_eq!(plain("", "Candidate,Votes|Ada,40|,|Bob,50|Cyd,3").unwrap().0, "Bob");
+    assert_eq!(plain("", "Candidate,Station,Votes|Ada,N,4|Ada,S,3|,,|Bob,N,20|Bob,S,10").unwrap().0, "Bob");
+    assert_eq!(plain("", "Choice,Weight|Ada,1|Bob,1|Abstain,1|Cyd,5|Bob,1").unwrap().0, "Cyd");
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use voting_count::{Ballots, CountMethodId};
 
 use super::{FileCount, FileCountError, Result, Rules, Source};
-use crate::ballots::{BallotFile, Format, Note, listed, names_a_figure, says_absent};
+use crate::ballots::{BallotFile, Format, Note, names_a_figure, says_absent};
 
 impl Source {
     /// Resolves the file's doubts by keeping or removing the doubtful candidates. For a motion, it leaves two options: for, and
@@ -64,9 +64,10 @@ impl Source {
             return self;
         }
         self.file = without_votes_for(self.file, names);
-        let note =
-            format!("{} is read as people who did not vote; if it is an answer, list it among the candidates", listed(names));
-        self.file.notes.push(Note(note));
+        for name in names {
+            let note = format!("`{name}` is read as people who did not vote; if it is an answer, list it among the candidates");
+            self.file.notes.push(Note(note));
+        }
         let options: Vec<u16> =
             (0..).zip(&self.file.candidates).filter(|(_, name)| names.contains(name)).map(|(at, _)| at).collect();
         let removed = Self { file: self.file.clone().without(&options), ..self.clone() };

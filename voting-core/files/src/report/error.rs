@@ -24,7 +24,7 @@ pub enum FileCountError {
         method: CountMethodId,
     },
     /// The winners depend on whether some columns or rows are candidates.
-    #[error("is `{}` a candidate? With it {} would be elected, without it {}", .columns.join("`, `"), who(.with), who(.without))]
+    #[error("{}", doubt(.columns, .with, .without))]
     Doubt {
         /// Their headings or labels.
         columns: Vec<String>,
@@ -107,7 +107,7 @@ impl FileCountError {
                 );
             }
             Self::NoScores { .. } => "choose another method, or give a table with a column per candidate and scores in its cells",
-            Self::Doubt { .. } => "list the candidates",
+            Self::Doubt { .. } => "delete any row that is only a figure, or else list the candidates",
             Self::AgainstAll => {
                 "delete the rows of those who abstained, and take the majority of all ballots, as with \
                  `--majority more-than-1/2 --majority-of with-abstentions`"
@@ -120,6 +120,15 @@ impl FileCountError {
         };
         remedy.to_owned()
     }
+}
+
+fn doubt(names: &[String], with: &[String], without: &[String]) -> String {
+    let with = who(with);
+    let without = who(without);
+    if let [name] = names {
+        return format!("is `{name}` a candidate? With it {with} would be elected, without it {without}");
+    }
+    format!("are `{}` candidates? With them {with} would be elected, without them {without}", names.join("`, `"))
 }
 
 fn who(elected: &[String]) -> String {

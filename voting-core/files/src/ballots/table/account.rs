@@ -57,8 +57,8 @@ impl Account {
     }
 
     /// Records folded names that may be no candidate's.
-    pub(super) fn doubt(&mut self, names: &HashSet<String>) {
-        self.doubted.extend(names.iter().cloned());
+    pub(super) fn doubt<'a>(&mut self, names: impl Iterator<Item = &'a String>) {
+        self.doubted.extend(names.cloned());
     }
 
     /// Marks the candidates that may be figures, or people who did not vote, so that the file is counted with and without them.

@@ -69,13 +69,18 @@ pub(super) struct OddNames {
     begins_with_phrase: Option<bool>,
     /// The line and label of the first such rows.
     pub(super) found: Vec<(u64, String)>,
-    /// The labels whose words or number make them odd, folded. Real names stand apart too often for that alone to stop a count.
-    pub(super) doubted: HashSet<String>,
+    /// The labels whose own words make them odd, folded. Real names stand apart too often for that alone to stop a count.
+    doubted: HashSet<String>,
+    /// The labels that stand apart, and have more votes than all the names from the top.
+    outweighing: HashSet<String>,
+    /// Whether a name has several rows, as in a table of ballots or of stations. Then one row says little about its share.
+    has_repeats: bool,
 }
 
 impl OddNames {
     /// Records that a row has a name, even one that cannot be odd.
-    pub(super) fn pass(&mut self, entry: &Entry<'_>) {
+    pub(super) fn pass(&mut self, entry: &Entry<'_>, is_new: bool) {
+        self.has_repeats |= !is_new;
         if self.end_of_names == 0 || entry.line <= self.end_of_names + 1 {
             self.end_of_names = entry.line;
             self.names += 1;
@@ -104,10 +109,17 @@ impl OddNames {
             self.found.push((entry.line, clip(entry.name)));
         }
         // A figure about the whole vote, such as the size of the roll, is seldom below the votes that were cast.
-        let outweighs_names = is_apart && self.names > 1 && entry.votes > self.votes;
-        if (reads_oddly || outweighs_names) && self.doubted.len() < MAX_LABELS {
+        if is_apart && self.names > 1 && entry.votes > self.votes && self.outweighing.len() < MAX_LABELS {
+            self.outweighing.insert(text.clone());
+        }
+        if reads_oddly && self.doubted.len() < MAX_LABELS {
             self.doubted.insert(text);
         }
+    }
+
+    /// Returns the labels that must not decide who is elected, folded.
+    pub(super) fn doubted(&self) -> impl Iterator<Item = &String> {
+        self.doubted.iter().chain(self.outweighing.iter().filter(|_| !self.has_repeats))
     }
 }
 

@@ -105,16 +105,20 @@ pub(super) fn skip_absent_voters(
     options: &ReadOptions,
     account: &mut Account,
 ) -> Result<(), ReadError> {
-    if options.candidates.is_empty() {
+    let unread = unread_column_of_absent(plan);
+    if options.candidates.is_empty() && unread.is_none() {
         return Ok(());
     }
     let has_column = matches!(&plan.layout, Layout::Candidates(columns) if columns.iter().any(|column| says_absent(&column.name)));
-    if !has_column && plan.layout.only_column().is_none() && !matches!(plan.layout, Layout::Ranks(_)) {
+    if !has_column && unread.is_none() && plan.layout.only_column().is_none() && !matches!(plan.layout, Layout::Ranks(_)) {
         return Ok(());
     }
     let mut first = None;
     sheet.rows(&mut |row| {
-        let choice = only_choice(row, &plan.layout);
+        let choice = match unread {
+            Some((at, heading)) if marks_only(row, at, &plan.layout) => heading,
+            _ => only_choice(row, &plan.layout),
+        };
         if row.line > plan.head_line && says_absent(choice) && !account.is_listed(choice) {
             account.skip_row(row.line);
             first.get_or_insert_with(|| clip(choice));
@@ -127,6 +131,23 @@ pub(super) fn skip_absent_voters(
     Ok(())
 }
 
+/// Returns a column such as `Absent` that the user has left out of the candidates' columns, with its heading.
+fn unread_column_of_absent(plan: &Plan) -> Option<(usize, &str)> {
+    let Layout::Candidates(_) = plan.layout else { return None };
+    let mut headings = plan.headings.iter().map(String::as_str).enumerate();
+    headings.find(|(at, heading)| says_absent(heading) && !plan.layout.uses(*at))
+}
+
+/// Whether a row has a tick in the column `at`, and nothing in those of the layout.
+fn marks_only(row: &Row, at: usize, layout: &Layout) -> bool {
+    let Layout::Candidates(columns) = layout else { return false };
+    matches!(mark(row.cell(at)), Mark::Tick | Mark::Number(1)) && !columns.iter().any(|column| is_marked(row.cell(column.at)))
+}
+
+fn is_marked(cell: &str) -> bool {
+    !matches!(mark(cell), Mark::Nothing | Mark::Number(0))
+}
+
 /// Returns the one name that a row has or marks. It is empty if there is none.
 fn only_choice<'a>(row: &'a Row, layout: &'a Layout) -> &'a str {
     if let Layout::Ranks(columns) = layout {
@@ -135,7 +156,7 @@ fn only_choice<'a>(row: &'a Row, layout: &'a Layout) -> &'a str {
         return if names.all(|name| name == first) { first } else { "" };
     }
     let Layout::Candidates(columns) = layout else { return layout.only_column().map_or("", |column| row.cell(column)) };
-    let mut marked = columns.iter().filter(|column| !matches!(mark(row.cell(column.at)), Mark::Nothing | Mark::Number(0)));
+    let mut marked = columns.iter().filter(|column| is_marked(row.cell(column.at)));
     match (marked.next(), marked.next()) {
         (Some(column), None) => &column.name,
         _ => "",

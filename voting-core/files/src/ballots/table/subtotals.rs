@@ -385,12 +385,13 @@ impl Subtotals {
 
     /// Records a row that may be no candidate's.
     fn check_is_a_name(&mut self, entry: &Entry<'_>) {
-        self.odd_names.pass(entry);
         let name = entry.name;
+        let is_new = !self.by_label.contains_key(&folded(name));
+        self.odd_names.pass(entry, is_new);
         if entry.votes == 0 || side(name).is_some() || is_pool(name) || stands_for_others(name) {
             return;
         }
-        if !self.by_label.contains_key(&folded(name)) {
+        if is_new {
             self.odd_names.check(entry, self.are_people);
         }
     }
@@ -519,7 +520,7 @@ impl Subtotals {
         if let Some((line, label)) = self.figures.iter().find(|(_, label)| !is_a_motion || side_of(label).is_none()) {
             return Err(self.refusal(*line, name_or_figure(label)));
         }
-        account.doubt(&self.odd_names.doubted);
+        account.doubt(self.odd_names.doubted());
         for (line, name) in &self.odd_names.found {
             doubts.push(format!(
                 "line {line}: `{name}` is counted as a name; if it is a figure about the whole vote, or somebody who no longer stands, \
