@@ -110,6 +110,10 @@ const ADVICE: &[(&str, &str)] = &[
         "poll_unfinished",
         "running this again would start a second vote; `voting elections show ELECTION` says whether this one is open. Continue with `voting elections open`, then `voting voters invite` or `voting voters links`",
     ),
+    (
+        "proxies_remain",
+        "until voting ends, you can end a proxy with: voting elections proxy ELECTION MEMBER --revoke (in a meeting, voting meetings proxy). MEMBER is the one who gave it",
+    ),
     ("proxy_ballots", "the member can vote in person, or choose another holder"),
     ("proxy_cap", "choose another holder"),
     (

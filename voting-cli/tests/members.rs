@@ -141,7 +141,11 @@ fn a_number_that_passes_on_in_two_steps_gets_a_new_link() {
     let exported = admin.json(&["members", "export", "2"]).to_string();
     assert!(!exported.contains("Ben Ott"), "{exported}");
     admin.line("members export 2").exits(0).says("an entry is left out because it may be somebody else's");
-    admin.line("members edit 2 --update-rolls").exits(3).says("Ben Ott holds proxies in `Board`");
+    admin
+        .line("members edit 2 --update-rolls")
+        .exits(3)
+        .says("Ben Ott holds proxies in `Board`")
+        .says("The roll of `Second` has the new name now");
     admin.line("elections proxy Board 1 --revoke").exits(0);
     admin.line("members edit 2 --update-rolls").exits(0).says("has the new name now");
     let exported = admin.json(&["members", "export", "2"]).to_string();

@@ -446,6 +446,7 @@ codes! {
     ProxySelf = "proxy_self", 422, "members cannot hold their own proxy";
     ProxyCap = "proxy_cap", 409, "that member cannot hold another proxy";
     ProxyInUse = "proxy_in_use", 409, "the present holder has yet to cast this member's ballot in the open vote";
+    ProxiesRemain = "proxies_remain", 409, "the voter holds or has given a proxy, so their entry cannot pass to somebody else";
     VoteInProgress = "vote_in_progress", 409, "another vote of the meeting is still open";
     Inquorate = "inquorate", 409, "too few members are attending for the meeting to vote";
     NotCalled = "not_called", 409, "the vote must be put to the meeting first";

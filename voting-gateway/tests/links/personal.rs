@@ -349,6 +349,23 @@ async fn no_proxy_passes_on_with_a_number() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn no_proxy_is_carried_over_to_the_next_holder_of_a_number() {
+    let house = House::start().await;
+    let buyer = VoterFacts { name: Some("Di Ng".to_owned()), email: Some("di@example.org".to_owned()), ..VoterFacts::default() };
+    for (sold, is_carried_over) in [("1", false), ("2", false), ("3", true)] {
+        let first = house.election(json!({"proxies": {"most_held": 2}}), &["publish", "open"]).await;
+        first.record_proxy_full("2", Some("1")).await.unwrap();
+        let second = house.replacement(&first).await;
+        assert_eq!(first.correct_voter(sold, &buyer).await.is_ok(), is_carried_over, "{sold}");
+        second.correct_voter(sold, &buyer).await.unwrap();
+        house.post(&second, "publish", json!({})).await;
+        let has_proxy = card(&second, "2").await.link_use.is_some_and(|used| used.has_given_proxy);
+        assert_eq!(has_proxy, is_carried_over, "{sold}");
+    }
+    house.gateway.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_export_shows_nothing_of_the_last_holder_of_a_number() {
     let house = House::start().await;
     let members = house.office.members();
@@ -361,14 +378,17 @@ async fn an_export_shows_nothing_of_the_last_holder_of_a_number() {
     correct(&address_first, "3", None, Some("di@example.org")).await;
     let name_first = house.election(json!({}), &["publish"]).await;
     correct(&name_first, "3", Some("Di Ng"), None).await;
+    name_first.replace_link("3").await.unwrap();
+    members.import(&MemberImport::new(format!("{SELLER}1;Ann Lee;ann@example.org;Flat 1\n"))).await.unwrap();
+    assert_eq!(export("3").await, (1, 2));
     members.import(&MemberImport::new(format!("{BUYER}1;Ann Lee;ann@example.org;Flat 1\n"))).await.unwrap();
     assert_eq!(export("3").await, (0, 3));
 
     members.erase_full("3").await.unwrap();
     assert_eq!(export("di@example.org").await, (0, 1));
+    assert_eq!(export("cy@example.org").await, (1, 1));
 
     correct(&untouched, "3", Some("Di Ng"), Some("di@example.org")).await;
-    assert_eq!(export("di@example.org").await, (1, 1));
     let newest = house.election(json!({}), &[]).await;
     correct(&newest, "3", Some("Di Ng"), Some("di@example.org")).await;
     assert_eq!(export("3").await, (2, 2));

@@ -133,12 +133,18 @@ pub(super) async fn edit(args: EditArgs, members: &Members, context: &Context) -
     let mut details = args.details.over(read.clone().into());
     details.number = args.number.or(details.number);
     let mut saved = members.replace(&read, &details).await?;
+    let mut refusal = None;
     if args.update_rolls {
         let rolls = if saved.has_changed { std::mem::take(&mut saved.outdated_rolls) } else { differing(members, &read).await? };
         for roll in rolls {
             let election = managed(&context.client()?, &roll.election).await?;
             let before = link_advice::entry(&election, &roll.label).await;
-            members.update_roll(&roll).await?;
+            // One roll's refusal must not leave the others with a link that should have been replaced.
+            if let Err(error) = members.update_roll(&roll).await {
+                refusal.get_or_insert(error);
+                saved.outdated_rolls.push(roll);
+                continue;
+            }
             out.note(format!("The roll of `{}` has the new {} now.", roll.title, what_differs(&roll)));
             link_advice::after_correction(&election, before.as_ref(), out).await;
         }
@@ -149,6 +155,10 @@ pub(super) async fn edit(args: EditArgs, members: &Members, context: &Context) -
         out.warn(format!(
             "the roll of `{title}` still has the old {what}. To update it: voting members edit {label} --update-rolls"
         ));
+    }
+    if let Some(error) = refusal {
+        out.note("The member list has the new details.");
+        return Err(error.into());
     }
     print(&saved, out)
 }

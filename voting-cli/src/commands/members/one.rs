@@ -39,7 +39,8 @@ pub(super) async fn export(args: ExportArgs, members: &Members, out: &Output) ->
     let export = members.export_full(args.member).await?;
     for id in &export.left_out {
         out.warn(format!(
-            "an entry is left out because it may be somebody else's. To see whether it is theirs: voting voters list {id}"
+            "an entry is left out because it may be somebody else's. If you gave an address, try their member number; to see the \
+             roll: voting voters list {id}"
         ));
     }
     out.result(&export, || format!("{:#}", serde_json::json!(export)))

@@ -28,6 +28,8 @@ pub struct ListedVoter {
     pub postal: Option<String>,
     /// In a copy of a roll: whether the entry has had this name at another address, and so may be passing to somebody else.
     pub name_is_older: bool,
+    /// The same for an entry that has had this address under another name.
+    pub address_is_older: bool,
 }
 
 impl ListedVoter {

@@ -231,5 +231,6 @@ pub(super) fn validate(place: &Place, raw: RawVoter) -> Result<ListedVoter, Issu
         language: raw.language,
         postal,
         name_is_older: false,
+        address_is_older: false,
     })
 }

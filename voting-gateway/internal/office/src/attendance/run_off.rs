@@ -1,7 +1,8 @@
 //! Carries the proxies of an election over to its run-off.
 //!
 //! A run-off has pseudonyms of its own, and takes no step before it is announced. So the office grants each proxy again then, for
-//! the members with the same labels. A member who has taken any step in the run-off is left alone, which makes this safe to repeat.
+//! the members with the same labels, unless one of them has passed to somebody else. A member who has taken any step in the run-off is
+//! left alone, which makes this safe to repeat.
 
 use futures_util::future::join_all;
 use tracing::warn;
@@ -16,6 +17,21 @@ use super::batch::Step;
 use super::lapses::takes_proxies;
 use super::service::Door;
 
+/// A proxy of the earlier round that a run-off lacks.
+struct LeftBehind {
+    /// The entries on the earlier roll.
+    member: Voter,
+    holder: Voter,
+    /// The entry that the run-off has under the member's label.
+    successor: Voter,
+}
+
+impl LeftBehind {
+    fn has_same_member(&self) -> bool {
+        !self.member.may_change_hands(&self.successor)
+    }
+}
+
 impl Door {
     /// Grants the proxies of the earlier round, if this is an announced run-off. Those that it refuses are warned of from then on.
     pub async fn carry_proxies_over(&self, id: ElectionId) -> Result<(), Problem> {
@@ -26,9 +42,12 @@ impl Door {
         }
         let (company, mut grants) = (self.company(&run_off).await?, Vec::new());
         let on_ledger = |voter: &Voter| (company.secret().pseudonym(&voter.label), self.rolls.entitlement(&run_off, voter));
-        for (member, holder) in left_behind {
-            if let Some(holder) = self.rolls.voter(id, &holder.label).await? {
-                grants.push((on_ledger(&member), on_ledger(&holder)));
+        for proxy in left_behind {
+            if let Some(holder) = self.rolls.voter(id, &proxy.holder.label).await?
+                && proxy.has_same_member()
+                && !proxy.holder.may_change_hands(&holder)
+            {
+                grants.push((on_ledger(&proxy.successor), on_ledger(&holder)));
             }
         }
         // The order of the earlier round would link the members' two pseudonyms.
@@ -49,12 +68,18 @@ impl Door {
 
     /// Returns a warning for each proxy of the earlier round that a run-off lacks, or only for that of one member.
     pub(super) async fn not_carried_over(&self, run_off: &ElectionState, only: Option<&str>) -> Result<Vec<ProxyWarning>, Problem> {
-        let warning = |(member, holder)| ProxyWarning::new(ProxyLapse::NotCarriedOver, shown_name(member), shown_name(holder));
-        Ok(self.left_behind(run_off, only).await?.into_iter().map(warning).collect())
+        let mut warnings = Vec::new();
+        for proxy in self.left_behind(run_off, only).await? {
+            // A number's next holder is not told whom the last one chose.
+            if only.is_none() || proxy.has_same_member() {
+                warnings.push(ProxyWarning::new(ProxyLapse::NotCarriedOver, shown_name(proxy.member), shown_name(proxy.holder)));
+            }
+        }
+        Ok(warnings)
     }
 
-    /// Returns the members of a run-off who ended the earlier round with a proxy and have taken no step since, with their holders.
-    async fn left_behind(&self, run_off: &ElectionState, only: Option<&str>) -> Result<Vec<(Voter, Voter)>, Problem> {
+    /// Returns the proxies with which the earlier round ended, of those members of a run-off who have taken no step since.
+    async fn left_behind(&self, run_off: &ElectionState, only: Option<&str>) -> Result<Vec<LeftBehind>, Problem> {
         let earlier = takes_proxies(run_off).then(|| self.elections.earlier_round_with_proxies(run_off)).flatten();
         let Some(earlier) = earlier else { return Ok(Vec::new()) };
         let Some(old_secret) = self.rolls.keyring().load(earlier.id()).await? else { return Ok(Vec::new()) };
@@ -66,10 +91,12 @@ impl Door {
         let mut found = Vec::new();
         for member in members {
             let Some(proxy) = before.member(&member).and_then(|attendee| attendee.proxy) else { continue };
-            let Some(Voter { label, .. }) = self.rolls.voter_behind(earlier.id(), &member).await? else { continue };
-            if run_off.attendance().member(&secret.pseudonym(&label)).is_none_or(|attendee| attendee.steps.is_empty()) {
-                let member = self.rolls.voter(run_off.id(), &label).await?;
-                found.extend(member.zip(self.rolls.voter_behind(earlier.id(), &proxy.holder).await?));
+            let Some(member) = self.rolls.voter_behind(earlier.id(), &member).await? else { continue };
+            if run_off.attendance().member(&secret.pseudonym(&member.label)).is_none_or(|attendee| attendee.steps.is_empty())
+                && let Some(successor) = self.rolls.voter(run_off.id(), &member.label).await?
+                && let Some(holder) = self.rolls.voter_behind(earlier.id(), &proxy.holder).await?
+            {
+                found.push(LeftBehind { member, holder, successor });
             }
         }
         Ok(found)

@@ -136,14 +136,14 @@ impl Erasures {
 
 /// Returns the newest entry that says who somebody outside the member list is. `label` is the number or address that was asked for.
 fn described_by_rolls(listings: &[Listing], label: &str) -> Option<Voter> {
-    // An address that an entry got later may be that of its next holder.
-    let describes = |voter: &&Voter| voter.label == label || !voter.had_name_elsewhere();
+    // In an entry that is passing on, the address and the name are two people's.
+    let describes = |voter: &&Voter| voter.label == label || !voter.is_half_changed();
     listings.iter().map(|listing| &listing.voter).rfind(describes).cloned()
 }
 
 /// Whether a roll's entry may have the name or the address of somebody other than this person.
 fn may_show_another(entry: &Voter, person: &Voter) -> bool {
-    entry.is_stranger_to(person) || person.is_passing_to(entry) || entry.has_address_before(person)
+    if entry.is_half_changed() || person.is_half_changed() { !entry.has_details_of(person) } else { entry.is_stranger_to(person) }
 }
 
 fn recipient_of(mail: &Delivery) -> Voter {

@@ -172,6 +172,7 @@ fn new(listed: &ListedVoter, decimals: u8) -> Voter {
     let mut voter = Voter { weight, decimals, key: listed.key, ..Voter::new(listed.label.clone()) };
     apply_listed(&mut voter, listed);
     voter.origin.name_is_older = listed.name_is_older;
+    voter.origin.address_is_older = listed.address_is_older;
     voter.with_new_link()
 }
 

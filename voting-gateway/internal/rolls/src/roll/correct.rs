@@ -77,10 +77,9 @@ impl Rolls {
         Err(Problem::new(Code::ChangedMeanwhile, "somebody else is changing this voter; check again"))
     }
 
-    /// The ledger ties a proxy to a member number, so the number's next holder would inherit it.
+    /// The ledger ties a proxy to a member number, so the number's next holder would inherit it, here or in a run-off.
     async fn check_has_no_proxies(&self, id: ElectionId, voter: &Voter) -> Result<(), Problem> {
-        let election = self.ledgers.current(id)?;
-        if election.terms().proxies().is_none() || election.phase() > Phase::Open {
+        if self.ledgers.current(id)?.terms().proxies().is_none() {
             return Ok(());
         }
         // Another gateway may just have recorded one.
@@ -88,15 +87,18 @@ impl Rolls {
         let election = self.ledgers.current(id)?;
         let pseudonym = self.secret(id).await?.pseudonym(&voter.label);
         let Some(attendee) = election.attendance().member(&pseudonym) else { return Ok(()) };
-        let refusal = if !attendee.holds.is_empty() {
-            "refusal-renamed-holds-proxies"
-        } else if attendee.proxy.is_some() {
+        if attendee.holds.is_empty() && attendee.proxy.is_none() {
+            return Ok(());
+        }
+        let refusal = if election.phase() > Phase::Open {
+            "refusal-renamed-after-proxies"
+        } else if attendee.holds.is_empty() {
             "refusal-renamed-gave-proxy"
         } else {
-            return Ok(());
+            "refusal-renamed-holds-proxies"
         };
         let name = if voter.name.is_empty() { &voter.label } else { &voter.name };
-        Err(Problem::worded(Code::OutOfOrder, refusal, &[("name", name), ("title", &election.definition().title)]))
+        Err(Problem::worded(Code::ProxiesRemain, refusal, &[("name", name), ("title", &election.definition().title)]))
     }
 
     /// Removes a voter before the roll is fixed. Returns the number of remaining voters.

@@ -82,6 +82,7 @@ impl Voter {
     /// Appends the voter's details to a list. Their link and their bounces stay behind.
     pub fn copy_into(self, list: &mut List) {
         let name_is_older = self.had_name_elsewhere();
+        let address_is_older = self.origin.address_is_older;
         let Self { label, name, weight: units, decimals, email, language, postal, .. } = self;
         let (line, name) = (list.voters.len() as u64 + 1, Some(name).filter(|name| !name.is_empty()));
         list.decimals = list.decimals.max(decimals);
@@ -95,6 +96,7 @@ impl Voter {
             language,
             postal,
             name_is_older,
+            address_is_older,
             ..ListedVoter::default()
         });
     }

@@ -37,6 +37,9 @@ pub struct LinkOrigin {
     /// Whether the entry had this name at another address before its link was replaced, which `made_for` no longer shows.
     #[serde(skip_serializing_if = "is_default")]
     pub(in crate::roll) name_is_older: bool,
+    /// Whether the entry had this address under a name that may be somebody else's.
+    #[serde(skip_serializing_if = "is_default")]
+    pub(in crate::roll) address_is_older: bool,
 }
 
 /// Short hashes of a name and an address. They show a change without keeping what was corrected.
@@ -160,7 +163,9 @@ impl Voter {
     #[must_use]
     pub fn with_new_link(self) -> Self {
         let name_is_older = self.had_name_elsewhere();
-        let mut origin = LinkOrigin { person: u32::from_le_bytes(random()), name_is_older, ..LinkOrigin::default() };
+        let address_is_older = self.origin.address_is_older;
+        let person = u32::from_le_bytes(random());
+        let mut origin = LinkOrigin { person, name_is_older, address_is_older, ..LinkOrigin::default() };
         origin.renew();
         Self { link: 0, origin, ..self }
     }
@@ -186,8 +191,14 @@ impl Voter {
         if has_passed_on {
             self.renew_link();
         }
-        if has_passed_on || !may_be_rewritten(&before.name, &self.name) {
+        let has_other_name = !may_be_rewritten(&before.name, &self.name);
+        if has_passed_on || has_other_name {
             self.origin.name_is_older = false;
+        }
+        if has_passed_on || self.link_address() != before.link_address() {
+            self.origin.address_is_older = false;
+        } else if has_other_name {
+            self.origin.address_is_older = self.is_renamed() && !before.had_name_elsewhere();
         }
     }
 
@@ -197,7 +208,7 @@ impl Voter {
     }
 
     /// Whether the entry has had its name at another address, under this link or an earlier one.
-    pub fn had_name_elsewhere(&self) -> bool {
+    pub(in crate::roll) fn had_name_elsewhere(&self) -> bool {
         self.has_moved() || self.origin.name_is_older
     }
 
@@ -222,25 +233,32 @@ impl Voter {
         self.had_name_elsewhere() && self.link_address() == next.link_address() && !may_be_rewritten(&self.name, &next.name)
     }
 
-    /// Whether this entry may have got the name of its next holder, but still has the address of the last.
-    pub fn has_address_before(&self, next: &Self) -> bool {
-        self.is_renamed() && self.link_address() != next.link_address()
+    /// Whether only one of the name and the address has changed, so that the two may be different people's.
+    pub fn is_half_changed(&self) -> bool {
+        self.had_name_elsewhere() || self.origin.address_is_older
     }
 
-    /// Whether a correction may give this entry to somebody else. Whatever the order of the steps, one of them changes the name.
-    pub(in crate::roll) fn may_change_hands(&self, corrected: &Self) -> bool {
-        if self.name == corrected.name {
-            // A name that passed for a corrected typo has now got another address too.
-            return self.origin.person != corrected.origin.person;
+    /// Whether another entry has both this name and this address.
+    pub fn has_details_of(&self, other: &Self) -> bool {
+        may_be_rewritten(&self.name, &other.name) && self.link_address() == other.link_address()
+    }
+
+    /// Whether this entry may be somebody else's once it is corrected to `later`, or listed as that on a later roll.
+    pub fn may_change_hands(&self, later: &Self) -> bool {
+        let has_moved = self.link_address() != later.link_address();
+        if self.name == later.name {
+            // A name that passed for a corrected typo now gets another address too.
+            return has_moved && self.origin.address_is_older;
         }
         // Without a name, any later one would pass for a correction.
-        if corrected.name.is_empty() {
+        if later.name.is_empty() {
             return true;
         }
-        if self.had_name_elsewhere() || self.link_address() != corrected.link_address() {
-            return !may_be_rewritten(&self.name, &corrected.name);
+        if has_moved || self.had_name_elsewhere() {
+            let had_only_address = self.name.is_empty() && self.link_address().is_some();
+            return had_only_address || !may_be_rewritten(&self.name, &later.name);
         }
-        !may_be_corrected(&self.name, &corrected.name)
+        !may_be_corrected(&self.name, &later.name)
     }
 
     pub(in crate::roll) fn details(&self) -> Option<Details> {
@@ -353,6 +371,7 @@ mod tests {
             let renamed = (Some(name), None, false);
             assert!(changes_hands(&[(renamed.0, moved.1, false)]), "{name}");
             assert!(changes_hands(&[renamed, moved]), "{name}");
+            assert!(changes_hands(&[renamed, new_link, moved]), "{name}");
             assert!(changes_hands(&[moved, renamed]), "{name}");
             assert!(changes_hands(&[moved, new_link, renamed]), "{name}");
         }
@@ -362,6 +381,11 @@ mod tests {
         assert!(!changes_hands(&[(Some("Ann Lie"), None, false), new_link]));
         assert!(!changes_hands(&[(Some("Ann Ott (Lee)"), moved.1, false)]));
         assert!(!changes_hands(&[moved, (Some("Ann Ott (Lee)"), None, false)]));
+        assert!(!changes_hands(&[(Some("Ann Ott (Lee)"), None, false), moved]));
+
+        let nameless = Voter { name: String::new(), ..seller() };
+        assert!(!nameless.may_change_hands(&seller()));
+        assert!(nameless.may_change_hands(&Voter { email: moved.1.map(str::to_owned), ..seller() }));
     }
 
     #[test]
