@@ -105,7 +105,7 @@ fn the_absent_do_not_make_up_a_quorum() {
         assert_eq!(outcome(quorate(), text, &listing(&["Ada", "Bob"])).unwrap().0, "", "{text}");
     }
     let columns = ReadOptions { candidate_columns: names(&["Ada", "Bob"]), ..ReadOptions::default() };
-    assert_eq!(outcome(quorate(), "Member,Ada,Bob,Absent|a,x,,|b,,,x|d,,x,|e,x,,", &columns).unwrap().0, "");
+    assert_eq!(outcome(quorate(), "Member,Ada,Bob,Absent,Excused|a,x,,,|b,,,x,|c,,,,x|d,,x,,|e,x,,,", &columns).unwrap().0, "");
     assert_eq!(outcome(quorate(), "Member,Ada,Bob,Absent|a,x,,no|b,,,no|d,,x,no|e,x,,no", &columns).unwrap().0, "Ada");
 }
 

@@ -30,7 +30,7 @@ refusal-not-alone-or-rules = Mit Dafür oder Dagegen lässt sich nur über jeman
 refusal-proxy-no-member = Hier dürfen nur Mitglieder bevollmächtigt werden.
 refusal-renamed-holds-proxies = { $name } hält Vollmachten für „{ $title }“. Durch diese Änderung könnten sie an jemand anderen übergehen. Beenden Sie zuerst diese Vollmachten. Ist es weiterhin dieselbe Person, tragen Sie sie danach wieder ein.
 refusal-renamed-gave-proxy = { $name } hat für „{ $title }“ eine Vollmacht erteilt. Nach dieser Änderung könnte sie für die Stimme einer anderen Person gelten. Beenden Sie zuerst diese Vollmacht. Ist es weiterhin dieselbe Person, tragen Sie sie danach wieder ein.
-refusal-renamed-after-proxies = { $name } hatte bei „{ $title }“ zuletzt eine Vollmacht erteilt oder erhalten. Der Eintrag kann dort deshalb nicht an jemand anderen übergehen. Nehmen Sie die Änderung im Wählerverzeichnis des nächsten Wahlgangs oder der nächsten Wahl vor.
+refusal-renamed-after-proxies = { $name } hatte bei „{ $title }“ zuletzt eine Vollmacht erteilt oder erhalten. Der Eintrag kann dort deshalb nicht an jemand anderen übergehen. Nehmen Sie die Änderung im Wählerverzeichnis des nächsten Wahlgangs oder der nächsten Wahl vor. Ist es weiterhin dieselbe Person, tragen Sie die Vollmacht dort wieder ein.
 
 refusal-retract-after-run-off = Für die Sitze, die dieser Stichentscheid offen ließ, wurde schon eine Stichwahl aufgerufen. Er lässt sich deshalb nicht mehr zurücknehmen.
 refusal-no-casting-vote = Die Regeln der Versammlung sehen keinen Stichentscheid vor. Bei Stimmengleichheit ist nichts beschlossen, oder es wird neu abgestimmt.

@@ -141,7 +141,9 @@ pub(super) async fn edit(args: EditArgs, members: &Members, context: &Context) -
             let before = link_advice::entry(&election, &roll.label).await;
             // One roll's refusal must not leave the others with a link that should have been replaced.
             if let Err(error) = members.update_roll(&roll).await {
-                refusal.get_or_insert(error);
+                if let Some(earlier) = refusal.replace(error) {
+                    out.warn(earlier.to_string());
+                }
                 saved.outdated_rolls.push(roll);
                 continue;
             }

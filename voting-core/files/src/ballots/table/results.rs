@@ -105,20 +105,18 @@ pub(super) fn skip_absent_voters(
     options: &ReadOptions,
     account: &mut Account,
 ) -> Result<(), ReadError> {
-    let unread = unread_column_of_absent(plan);
-    if options.candidates.is_empty() && unread.is_none() {
+    let unread = unread_columns_of_absent(plan);
+    if options.candidates.is_empty() && unread.is_empty() {
         return Ok(());
     }
     let has_column = matches!(&plan.layout, Layout::Candidates(columns) if columns.iter().any(|column| says_absent(&column.name)));
-    if !has_column && unread.is_none() && plan.layout.only_column().is_none() && !matches!(plan.layout, Layout::Ranks(_)) {
+    if !has_column && unread.is_empty() && plan.layout.only_column().is_none() && !matches!(plan.layout, Layout::Ranks(_)) {
         return Ok(());
     }
     let mut first = None;
     sheet.rows(&mut |row| {
-        let choice = match unread {
-            Some((at, heading)) if marks_only(row, at, &plan.layout) => heading,
-            _ => only_choice(row, &plan.layout),
-        };
+        let ticked = unread.iter().find(|(at, _)| marks_only(row, *at, &plan.layout));
+        let choice = ticked.map_or_else(|| only_choice(row, &plan.layout), |(_, heading)| heading);
         if row.line > plan.head_line && says_absent(choice) && !account.is_listed(choice) {
             account.skip_row(row.line);
             first.get_or_insert_with(|| clip(choice));
@@ -131,11 +129,11 @@ pub(super) fn skip_absent_voters(
     Ok(())
 }
 
-/// Returns a column such as `Absent` that the user has left out of the candidates' columns, with its heading.
-fn unread_column_of_absent(plan: &Plan) -> Option<(usize, &str)> {
-    let Layout::Candidates(_) = plan.layout else { return None };
-    let mut headings = plan.headings.iter().map(String::as_str).enumerate();
-    headings.find(|(at, heading)| says_absent(heading) && !plan.layout.uses(*at))
+/// Returns the columns such as `Absent` that the user has left out of the candidates' columns, with their headings.
+fn unread_columns_of_absent(plan: &Plan) -> Vec<(usize, &str)> {
+    let Layout::Candidates(_) = plan.layout else { return Vec::new() };
+    let headings = plan.headings.iter().map(String::as_str).enumerate();
+    headings.filter(|(at, heading)| says_absent(heading) && !plan.layout.uses(*at)).collect()
 }
 
 /// Whether a row has a tick in the column `at`, and nothing in those of the layout.

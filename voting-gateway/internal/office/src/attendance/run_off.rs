@@ -70,8 +70,8 @@ impl Door {
     pub(super) async fn not_carried_over(&self, run_off: &ElectionState, only: Option<&str>) -> Result<Vec<ProxyWarning>, Problem> {
         let mut warnings = Vec::new();
         for proxy in self.left_behind(run_off, only).await? {
-            // A number's next holder is not told whom the last one chose.
-            if only.is_none() || proxy.has_same_member() {
+            // A number's next holder is not told whom the last one chose. A member who has only changed their name must be.
+            if only.is_none() || proxy.has_same_member() || !proxy.member.is_stranger_to(&proxy.successor) {
                 warnings.push(ProxyWarning::new(ProxyLapse::NotCarriedOver, shown_name(proxy.member), shown_name(proxy.holder)));
             }
         }

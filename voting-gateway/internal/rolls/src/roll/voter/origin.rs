@@ -199,6 +199,8 @@ impl Voter {
             self.origin.address_is_older = false;
         } else if has_other_name {
             self.origin.address_is_older = self.is_renamed() && !before.had_name_elsewhere();
+        } else if before.has_only_address() && self.has_name() {
+            self.origin.address_is_older = true;
         }
     }
 
@@ -246,19 +248,30 @@ impl Voter {
     /// Whether this entry may be somebody else's once it is corrected to `later`, or listed as that on a later roll.
     pub fn may_change_hands(&self, later: &Self) -> bool {
         let has_moved = self.link_address() != later.link_address();
+        // A name that passed for a corrected typo now gets another address too.
+        if has_moved && self.origin.address_is_older {
+            return true;
+        }
         if self.name == later.name {
-            // A name that passed for a corrected typo now gets another address too.
-            return has_moved && self.origin.address_is_older;
+            return false;
         }
         // Without a name, any later one would pass for a correction.
-        if later.name.is_empty() {
+        if !later.has_name() {
             return true;
         }
         if has_moved || self.had_name_elsewhere() {
-            let had_only_address = self.name.is_empty() && self.link_address().is_some();
-            return had_only_address || !may_be_rewritten(&self.name, &later.name);
+            return self.has_only_address() || !may_be_rewritten(&self.name, &later.name);
         }
         !may_be_corrected(&self.name, &later.name)
+    }
+
+    /// A placeholder such as `?` is no name.
+    fn has_name(&self) -> bool {
+        self.name.contains(char::is_alphanumeric)
+    }
+
+    fn has_only_address(&self) -> bool {
+        !self.has_name() && self.link_address().is_some()
     }
 
     pub(in crate::roll) fn details(&self) -> Option<Details> {
@@ -377,6 +390,8 @@ mod tests {
         }
         assert!(changes_hands(&[(Some("Ben Ott"), None, false)]));
         assert!(changes_hands(&[(Some(""), None, false)]));
+        assert!(changes_hands(&[(Some("?"), None, false)]));
+        assert!(changes_hands(&[(Some("Ann Lie"), None, false), (Some("Ann M. Lie"), moved.1, false)]));
         assert!(!changes_hands(&[moved, new_link]));
         assert!(!changes_hands(&[(Some("Ann Lie"), None, false), new_link]));
         assert!(!changes_hands(&[(Some("Ann Ott (Lee)"), moved.1, false)]));
@@ -385,7 +400,10 @@ mod tests {
 
         let nameless = Voter { name: String::new(), ..seller() };
         assert!(!nameless.may_change_hands(&seller()));
-        assert!(nameless.may_change_hands(&Voter { email: moved.1.map(str::to_owned), ..seller() }));
+        let elsewhere = Voter { email: moved.1.map(str::to_owned), ..seller() };
+        assert!(nameless.may_change_hands(&elsewhere));
+        let named = Correction { name: Some(seller().name), ..Correction::default() }.applied(&nameless).unwrap();
+        assert!(named.may_change_hands(&elsewhere));
     }
 
     #[test]
