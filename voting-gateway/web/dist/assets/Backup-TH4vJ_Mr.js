@@ -1,1 +1,0 @@
-import{ft as e,rn as r,vn as n}from"./application-BN7tOmDC.js";import"./index-DqiPzslO.js";/* empty css              */import{t}from"./BackupSetup-Dj9-FACj.js";var i=n();function a(){let n=r();return i.jsx(e,{title:n(`start.steps.backup.name`),lead:n(`start.steps.backup.lead`),children:i.jsx(t,{})})}export{a as default};

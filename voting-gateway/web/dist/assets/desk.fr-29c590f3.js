@@ -1,1 +1,0 @@
-export{default}from"./desk.en-29c590f3.js"

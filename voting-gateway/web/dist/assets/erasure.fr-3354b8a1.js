@@ -1,0 +1,1 @@
+export{default}from"./erasure.en-3354b8a1.js"

@@ -1,0 +1,1 @@
+export{default}from"./members.en-3354b8a1.js"

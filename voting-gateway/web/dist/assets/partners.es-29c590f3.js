@@ -1,1 +1,0 @@
-export{default}from"./partners.en-29c590f3.js"

@@ -1,0 +1,1 @@
+export{default}from"./remedies.en-3354b8a1.js"

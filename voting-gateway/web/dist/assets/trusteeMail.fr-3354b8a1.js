@@ -1,0 +1,1 @@
+export{default}from"./trusteeMail.en-3354b8a1.js"

@@ -1,1 +1,0 @@
-import{o as e}from"./settings-C9i-CllW.js";import{dt as t}from"./ballot-Dup-xYpg.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};
