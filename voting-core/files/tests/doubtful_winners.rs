@@ -110,6 +110,41 @@ fn the_absent_do_not_make_up_a_quorum() {
 }
 
 #[test]
+fn another_column_may_say_who_was_absent() {
+    let thresholds = Thresholds { quorum_percent: 60, ..Thresholds::default() };
+    let quorate = || FileCounter::new(Rules { thresholds, roll: Some(6), ..Rules::of(Plurality) }, read_rules(""));
+    let boxes = ReadOptions { candidate_columns: names(&["Ada", "Bob"]), ..ReadOptions::default() };
+    let one_cell = ReadOptions { rank_columns: names(&["Vote"]), ..ReadOptions::default() };
+    for (heading, present, absent) in
+        [("Attendance", "Present", "Absent"), ("Status", "", "Excused"), ("Present", "yes", "no"), ("Anwesend", "x", "")]
+    {
+        for (options, columns, [ada, bob, blank]) in
+            [(&boxes, "Ada,Bob", ["x,", ",x", ","]), (&one_cell, "Vote", ["Ada", "Bob", ""])]
+        {
+            let winner = |last: String| {
+                let text = format!("Member,{heading},{columns}|a,{present},{ada}|b,{present},{ada}|c,{present},{bob}|d,{last}");
+                outcome(quorate(), &text, options).unwrap().0
+            };
+            assert_eq!(winner(format!("{absent},{blank}")), "", "{heading}, {columns}");
+            assert_eq!(winner(format!("{present},{blank}")), "Ada", "a blank ballot: {heading}, {columns}");
+            assert_eq!(winner(format!("{absent},{ada}")), "Ada", "a proxy's ballot: {heading}, {columns}");
+        }
+    }
+}
+
+#[test]
+fn a_doubted_figure_makes_up_no_quorum_once_the_candidates_are_listed() {
+    let thresholds = Thresholds { quorum_percent: 50, ..Thresholds::default() };
+    let quorate = || FileCounter::new(Rules { thresholds, roll: Some(60), ..Rules::of(Plurality) }, read_rules(""));
+    for rows in [",|Flats,36", "Total,12|Year,2026"] {
+        let (winner, notes) =
+            outcome(quorate(), &format!("Candidate,Votes|Ada,7|Bob,5|{rows}"), &listing(&["Ada", "Bob"])).unwrap();
+        assert_eq!(winner, "", "{rows}");
+        assert_has(&notes, "is left out of the turnout");
+    }
+}
+
+#[test]
 fn the_absent_do_not_win_because_the_others_have_tied() {
     let refusal = plain("ties = ['person']", "Voter,Choice|a,Ada|b,Absent|c,Absent|d,Bob").unwrap_err();
     assert_has(&refusal, "is `Absent` a candidate?");

@@ -7,6 +7,7 @@
 //!
 //! The file is read twice, a table of totals more often, and of its rows only distinct ballots stay in memory.
 
+mod absent;
 mod account;
 mod cells;
 mod contests;
@@ -106,11 +107,11 @@ fn read_by(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions, meanin
     // The survey counts the names in one column, but needs every row to recognise a last one with the sums of several.
     let has_one_column = plan.layout.only_column().is_some();
     if has_one_column {
-        results::skip_absent_voters(sheet, plan, options, &mut account)?;
+        absent::skip(sheet, plan, options, &mut account)?;
     }
     let survey = Survey::of(sheet, plan, options, &mut account)?;
     if !has_one_column {
-        results::skip_absent_voters(sheet, plan, options, &mut account)?;
+        absent::skip(sheet, plan, options, &mut account)?;
     }
     states::note(sheet, plan, &mut account)?;
     states::note_remarks(sheet, plan, &mut account)?;

@@ -117,9 +117,14 @@ impl OddNames {
         }
     }
 
+    /// Whether a label stands apart, and has more votes than all the names from the top.
+    pub(super) fn outweighs_names(&self, label: &str) -> bool {
+        !self.has_repeats && self.outweighing.contains(&folded(label))
+    }
+
     /// Returns the labels that must not decide who is elected, folded.
     pub(super) fn doubted(&self) -> impl Iterator<Item = &String> {
-        self.doubted.iter().chain(self.outweighing.iter().filter(|_| !self.has_repeats))
+        self.doubted.iter().chain(self.outweighing.iter().filter(|label| self.outweighs_names(label)))
     }
 }
 

@@ -3,13 +3,12 @@
 use std::collections::HashMap;
 
 use super::account::Account;
-use super::cells::{Mark, mark};
 use super::entry::{Entry, MAX_LABELS};
 use super::people::{are_parts_of_a_name, check_has_list, names_a_family, names_a_list, names_a_person};
-use super::plan::{Layout, Plan};
-use super::sheet::{Row, Sheet};
+use super::plan::Plan;
+use super::sheet::Sheet;
 use super::subtotals::Subtotals;
-use super::vocabulary::{Heading, folded, is_figure, names_a_weight, says_absent};
+use super::vocabulary::{Heading, folded, is_figure, names_a_weight};
 use super::{repeats, totals};
 use crate::ballots::{ReadError, ReadOptions, Reason};
 use crate::blt::clip;
@@ -96,67 +95,4 @@ pub(super) fn check(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOption
         return Ok(());
     }
     repeats::check(sheet, plan, (column, weight), person.is_some(), options, account)
-}
-
-/// Skips the rows of a roll call that say `Absent`. As votes for no listed candidate they would be blank, and count towards a quorum.
-pub(super) fn skip_absent_voters(
-    sheet: &mut Sheet<'_, '_>,
-    plan: &Plan,
-    options: &ReadOptions,
-    account: &mut Account,
-) -> Result<(), ReadError> {
-    let unread = unread_columns_of_absent(plan);
-    if options.candidates.is_empty() && unread.is_empty() {
-        return Ok(());
-    }
-    let has_column = matches!(&plan.layout, Layout::Candidates(columns) if columns.iter().any(|column| says_absent(&column.name)));
-    if !has_column && unread.is_empty() && plan.layout.only_column().is_none() && !matches!(plan.layout, Layout::Ranks(_)) {
-        return Ok(());
-    }
-    let mut first = None;
-    sheet.rows(&mut |row| {
-        let ticked = unread.iter().find(|(at, _)| marks_only(row, *at, &plan.layout));
-        let choice = ticked.map_or_else(|| only_choice(row, &plan.layout), |(_, heading)| heading);
-        if row.line > plan.head_line && says_absent(choice) && !account.is_listed(choice) {
-            account.skip_row(row.line);
-            first.get_or_insert_with(|| clip(choice));
-        }
-        Ok(true)
-    })?;
-    if let Some(word) = first {
-        account.remark(format!("a row that says `{word}` is no ballot, and does not count towards the turnout"));
-    }
-    Ok(())
-}
-
-/// Returns the columns such as `Absent` that the user has left out of the candidates' columns, with their headings.
-fn unread_columns_of_absent(plan: &Plan) -> Vec<(usize, &str)> {
-    let Layout::Candidates(_) = plan.layout else { return Vec::new() };
-    let headings = plan.headings.iter().map(String::as_str).enumerate();
-    headings.filter(|(at, heading)| says_absent(heading) && !plan.layout.uses(*at)).collect()
-}
-
-/// Whether a row has a tick in the column `at`, and nothing in those of the layout.
-fn marks_only(row: &Row, at: usize, layout: &Layout) -> bool {
-    let Layout::Candidates(columns) = layout else { return false };
-    matches!(mark(row.cell(at)), Mark::Tick | Mark::Number(1)) && !columns.iter().any(|column| is_marked(row.cell(column.at)))
-}
-
-fn is_marked(cell: &str) -> bool {
-    !matches!(mark(cell), Mark::Nothing | Mark::Number(0))
-}
-
-/// Returns the one name that a row has or marks. It is empty if there is none.
-fn only_choice<'a>(row: &'a Row, layout: &'a Layout) -> &'a str {
-    if let Layout::Ranks(columns) = layout {
-        let mut names = columns.iter().map(|column| row.cell(*column)).filter(|name| !name.is_empty());
-        let first = names.next().unwrap_or_default();
-        return if names.all(|name| name == first) { first } else { "" };
-    }
-    let Layout::Candidates(columns) = layout else { return layout.only_column().map_or("", |column| row.cell(column)) };
-    let mut marked = columns.iter().filter(|column| is_marked(row.cell(column.at)));
-    match (marked.next(), marked.next()) {
-        (Some(column), None) => &column.name,
-        _ => "",
-    }
 }

@@ -370,7 +370,7 @@ impl Subtotals {
         if counts_for_list && names_a_figure(label) && !account.is_listed(label) && self.figures.len() < MAX_LABELS {
             self.figures.push((entry.line, clip(label)));
         }
-        if !self.has_listed && !entry.has_voter && answer(label).is_none() {
+        if !entry.has_voter && answer(label).is_none() {
             self.check_is_a_name(entry);
         }
         self.add_ordinary(entry, labels, account.is_listed(entry.name));
@@ -520,12 +520,14 @@ impl Subtotals {
         if let Some((line, label)) = self.figures.iter().find(|(_, label)| !is_a_motion || side_of(label).is_none()) {
             return Err(self.refusal(*line, name_or_figure(label)));
         }
-        account.doubt(self.odd_names.doubted());
-        for (line, name) in &self.odd_names.found {
-            doubts.push(format!(
-                "line {line}: `{name}` is counted as a name; if it is a figure about the whole vote, or somebody who no longer stands, \
-                 delete the row"
-            ));
+        if !self.has_listed {
+            account.doubt(self.odd_names.doubted());
+            for (line, name) in &self.odd_names.found {
+                doubts.push(format!(
+                    "line {line}: `{name}` is counted as a name; if it is a figure about the whole vote, or somebody who no longer \
+                     stands, delete the row"
+                ));
+            }
         }
         if doubts.len() > MAX_NOTES {
             let more = doubts.split_off(MAX_NOTES).len();
@@ -539,8 +541,8 @@ impl Subtotals {
         Ok(())
     }
 
-    /// Skips the unlisted names that have as many votes as the others. As blank ballots they would double the turnout. Returns the
-    /// votes that remain.
+    /// Skips the unlisted names that have as many votes as the others, or that stand apart and have more. As blank ballots they
+    /// would double the turnout. Returns the votes that remain.
     fn skip_unlisted_sums(&self, account: &mut Account, notes: &mut Vec<String>) -> u64 {
         let mut all = self.all;
         let for_listed = self.whole.votes.saturating_sub(self.unlisted_votes);
@@ -565,6 +567,13 @@ impl Subtotals {
             notes.push(taken_for_total(*line, name));
             all = all.saturating_sub(votes_of(name));
             for (line, _) in self.unlisted.iter().filter(|(_, other)| other == name) {
+                account.skip_row(*line);
+            }
+        }
+        for (line, name) in &self.unlisted {
+            if !account.is_skipped(*line) && self.odd_names.outweighs_names(name) {
+                notes.push(left_out(*line, name));
+                all = all.saturating_sub(votes_of(name));
                 account.skip_row(*line);
             }
         }
