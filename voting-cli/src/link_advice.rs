@@ -12,6 +12,9 @@ pub(crate) async fn entry(election: &Election, label: &str) -> Option<CardVoter>
     election.card(label).await.ok()?.elections.pop()?.voter
 }
 
+const ATTENDED: &str = "they have been checked in. The attendance list and the minutes always use the name that is on the roll now, \
+                        even for earlier votes. If somebody else attended under this number, check them out and say so in the minutes";
+
 /// Says what has become of a voter's link after a correction of the entry `before`, and offers a new one if an address has changed.
 ///
 /// Returns the entry afterwards, if it has a link that can be replaced.
@@ -30,7 +33,12 @@ pub(crate) async fn after_correction(election: &Election, before: Option<&CardVo
             "their name and their address have both changed, so their link was replaced. Give them the new one: {command}"
         ));
         warn_of_use(election, &now, out);
-    } else if has_moved && may_be_out {
+        return Some(now);
+    }
+    if now.name != before.name && now.link_use.as_ref().is_some_and(|used| used.has_attended) {
+        out.warn(ATTENDED);
+    }
+    if has_moved && may_be_out {
         let place = now.link_also_at.as_ref().map(|address| format!(", and still works at {address}"));
         out.note(format!(
             "their link has not changed{}; if somebody else may have it, replace it: {} --new-link",
@@ -81,6 +89,9 @@ pub(crate) fn warn_of_use(election: &Election, voter: &CardVoter, out: &Output) 
             "they hold proxies for other members, and anyone with the new link can use them. If their number now belongs to \
              somebody else, end each proxy first: voting elections proxy {id} MEMBER --revoke"
         ));
+    }
+    if used.has_attended {
+        out.warn(ATTENDED);
     }
     if used.has_voted_as_proxy {
         out.warn(

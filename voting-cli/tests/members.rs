@@ -113,6 +113,25 @@ fn pass_number_to(name: &str) {
 }
 
 #[test]
+fn a_buyer_gets_neither_the_sellers_address_nor_their_attendance_unawares() {
+    let server = Server::start("");
+    let admin = server.administrator("secretary@example.org");
+    let list = "Member no;Name;Email;Postal address\n1;Sam Fox;sam@example.org;3 Private Lane\n2;Ben Ott;ben@example.org;\n";
+    admin.with_stdin(list, &["members", "import", "-"]).exits(0);
+    admin.line("meetings create --title Spring").exits(0);
+    admin.line("voters fill Spring --members").exits(0);
+    admin.line("meetings open Spring").exits(0);
+    admin.line("meetings check-in Spring 1 2").exits(0);
+
+    admin.line("members remove 1 --yes").exits(0);
+    admin.run(&["members", "add", "1", "--name", "Di Ng", "--email", "di@example.org"]).exits(0);
+    admin.line("members edit 1 --language de --update-rolls").exits(0).says("they have been checked in");
+    let exported = admin.json(&["members", "export", "1"]).to_string();
+    assert!(exported.contains("Spring") && !exported.contains("Private Lane"), "{exported}");
+    admin.run(&["voters", "edit", "Spring", "2", "--name", "Kim Roe"]).exits(0).says("they have been checked in");
+}
+
+#[test]
 fn a_number_that_passes_on_in_two_steps_gets_a_new_link() {
     let server = Server::start("");
     let admin = server.administrator("secretary@example.org");

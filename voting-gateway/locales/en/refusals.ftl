@@ -38,8 +38,8 @@ refusal-needs-weights = the rules of `{ $title }` need its votes counted by weig
 refusal-not-alone = only a candidate who stands alone for one seat can be put as For or Against
 refusal-not-alone-or-rules = only a candidate who stands alone for one seat can be put as For or Against, and only under rules that set no limits, allow several offices and do not already let voters say no
 refusal-proxy-no-member = only members may hold proxies here
-refusal-renamed-holds-proxies = { $name } holds proxies in `{ $title }`, and this change could hand them to somebody else: end those proxies first. If it is still the same person, record them again afterwards
-refusal-renamed-gave-proxy = { $name } has given a proxy in `{ $title }`, and after this change it could be used for somebody else's vote: end that proxy first. If it is still the same person, record it again afterwards
+refusal-renamed-holds-proxies = { $name } holds proxies in `{ $title }`, and this change could hand them to somebody else: end those proxies first. If it is still the same person, write the new name beside the old one, or end the proxies between votes and record them again
+refusal-renamed-gave-proxy = { $name } has given a proxy in `{ $title }`, and after this change it could be used for somebody else's vote: end that proxy first. If it is still the same person, write the new name beside the old one, or end the proxy between votes and record it again
 refusal-renamed-after-proxies = { $name } held or gave a proxy when `{ $title }` ended, so their entry on that roll cannot pass to somebody else: make the change on the roll of the next round or election instead. If it is still the same person, record the proxy again there
 
 ## Decisions without a ballot

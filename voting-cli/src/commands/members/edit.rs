@@ -135,7 +135,11 @@ pub(super) async fn edit(args: EditArgs, members: &Members, context: &Context) -
     let mut saved = members.replace(&read, &details).await?;
     let mut refusal = None;
     if args.update_rolls {
-        let rolls = if saved.has_changed { std::mem::take(&mut saved.outdated_rolls) } else { differing(members, &read).await? };
+        let mut rolls = std::mem::take(&mut saved.outdated_rolls);
+        // This edit may have outdated no roll, but an earlier one has.
+        if rolls.is_empty() {
+            rolls = differing(members, &saved.member).await?;
+        }
         for roll in rolls {
             let election = managed(&context.client()?, &roll.election).await?;
             let before = link_advice::entry(&election, &roll.label).await;

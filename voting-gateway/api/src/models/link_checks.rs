@@ -22,6 +22,9 @@ complete! {
         /// Whether they hold proxies. Whoever gets the new link can use those.
         #[serde(default)]
         pub holds_proxies: bool,
+        /// Whether they have been checked in to the meeting. Its records show that under the name that the roll has now.
+        #[serde(default)]
+        pub has_attended: bool,
         /// Whether a ballot was cast under a proxy that they hold.
         pub has_voted_as_proxy: bool,
         /// Whether the ledger takes no other key for them. A new link can then vote only on the device that has the present one.

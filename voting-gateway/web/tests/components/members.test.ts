@@ -201,6 +201,7 @@ it('says that a replaced link leaves its ballot standing, and what helps', async
     has_voted: true,
     has_given_proxy: true,
     holds_proxies: true,
+    has_attended: true,
     has_voted_as_proxy: false,
     is_tied_to_device: false,
     remedy: 'paper',

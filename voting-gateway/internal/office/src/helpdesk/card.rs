@@ -145,7 +145,7 @@ impl Helpdesk {
             entry.outdated = outdated(&voter, &member.record);
             // A roll from another file may know more than the list does.
             entry.outdated.retain(|fact| !fact.new.is_empty());
-            add_other_name(&mut entry.outdated, &voter, &member.voter);
+            add_other_name(&mut entry.outdated, &voter, member);
         }
         Ok(entry)
     }

@@ -47,7 +47,7 @@ impl Helpdesk {
         let chosen = outdated(&voter, &before.record);
         let mut facts = outdated(&voter, &after.record);
         facts.retain(|fact| chosen.iter().all(|other| other.fact != fact.fact));
-        add_other_name(&mut facts, &voter, &after.voter);
+        add_other_name(&mut facts, &voter, after);
         if facts.is_empty() {
             return Ok(None);
         }

@@ -84,10 +84,11 @@ pub(super) fn outdated(voter: &Voter, member: &MemberRecord) -> Vec<FactCorrecti
 }
 
 /// Adds the member's name if the roll has somebody else's, and its address is about to change or already has. With the address
-/// alone, the member would share that person's link.
-pub(super) fn add_other_name(facts: &mut Vec<FactCorrection>, voter: &Voter, member: &Voter) {
-    if voter.is_passing_to(member) || (!facts.is_empty() && voter.is_stranger_to(member)) {
-        facts.push(FactCorrection { fact: "name".to_owned(), old: voter.name.clone(), new: member.name.clone() });
+/// alone, the member would share that person's link. None of that person's addresses may stay either.
+pub(super) fn add_other_name(facts: &mut Vec<FactCorrection>, voter: &Voter, member: &Known) {
+    if voter.is_passing_to(&member.voter) || (!facts.is_empty() && voter.is_stranger_to(&member.voter)) {
+        *facts = outdated(voter, &member.record);
+        facts.push(FactCorrection { fact: "name".to_owned(), old: voter.name.clone(), new: member.voter.name.clone() });
     }
 }
 

@@ -9498,6 +9498,8 @@ export interface components {
          * @description What was done in a voter's name, and stays when their link is replaced. Nobody can tell whether they did it themselves.
          */
         LinkUse: {
+            /** @description Whether they have been checked in to the meeting. Its records show that under the name that the roll has now. */
+            has_attended: boolean;
             /** @description Whether somebody holds their proxy. They or the office can end it. */
             has_given_proxy: boolean;
             /** @description Whether they have an online ballot of their own, in the election or in a vote of the meeting. */

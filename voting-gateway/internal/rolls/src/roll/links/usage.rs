@@ -3,6 +3,7 @@
 use voting_api::full::Fields;
 use voting_api::{LinkRemedy, LinkUse};
 use voting_core::election::{Phase, Precedence, RevoteRule};
+use voting_core::entry::AttendanceChange;
 use voting_core::ids::Pseudonym;
 use voting_core::state::ElectionState;
 use voting_gateway_ledger::ledger::members::{own_ballot, own_key};
@@ -31,6 +32,8 @@ impl Rolls {
             has_voted: !voted_in.is_empty(),
             has_given_proxy: attendee.is_some_and(|attendee| attendee.proxy.is_some()),
             holds_proxies: !holds.is_empty(),
+            has_attended: attendee
+                .is_some_and(|attendee| attendee.steps.iter().any(|step| step.change == AttendanceChange::Arrive)),
             has_voted_as_proxy: votes.iter().any(|vote| holds.iter().any(|member| is_cast_by_proxy(vote, member))),
             // The device is of no concern to somebody who has nothing left to cast.
             is_tied_to_device: has_stuck_key && (can_vote_again || !holds.is_empty()),

@@ -14,6 +14,7 @@ export function LinkUse({ voter: { link_use: used } }: { voter: CardVoter }): Re
       {used.is_tied_to_device && <p>{used.has_voted ? t('tied') : `${t('tied')} ${t('otherDevice', { remedy })}`}</p>}
       {used.has_given_proxy && <p>{t('gaveProxy')}</p>}
       {used.holds_proxies && <p>{t('holdsProxies')}</p>}
+      {used.has_attended && <p>{t('attended')}</p>}
       {used.has_voted_as_proxy && <p>{t('votedAsProxy')}</p>}
     </Notice>
   );

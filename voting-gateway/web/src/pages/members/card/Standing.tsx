@@ -44,7 +44,9 @@ export function Standing({ election, voter, member, onMoved }: StandingProps): R
 function Outdated({ election, voter: { label, outdated }, onMoved }: Omit<StandingProps, 'member'>): ReactElement {
   const t = useTranslations('members.card.outdated');
   const queries = useQueryClient();
-  const isNameAlone = outdated.every(({ fact }) => fact === 'name');
+  // An address without a new value is the last holder's, and goes with their name.
+  const shown = outdated.filter(({ fact, new: now }) => fact === 'name' || now !== '');
+  const isNameAlone = shown.every(({ fact }) => fact === 'name');
   const updating = useMutation({
     mutationFn: () => correctVoter(election, label, Object.fromEntries(outdated.map(({ fact, new: now }) => [fact, now]))),
     onSuccess: () => {
@@ -55,7 +57,7 @@ function Outdated({ election, voter: { label, outdated }, onMoved }: Omit<Standi
   });
   return (
     <Notice>
-      {outdated.map(({ fact, new: now }) => (
+      {shown.map(({ fact, new: now }) => (
         <p key={fact}>
           {fact === 'name'
             ? t(isNameAlone ? 'nameAlone' : 'name', { name: now })
