@@ -130,6 +130,14 @@ fn another_column_may_say_who_was_absent() {
             assert_eq!(winner(format!("{absent},{ada}")), "Ada", "a proxy's ballot: {heading}, {columns}");
         }
     }
+    for (text, options, winner) in [
+        ("Member,Ada,Bob,Absent|a,yes,no,no|b,yes,no,no|c,no,yes,no|d,no,no,yes", &boxes, ""),
+        ("Member,Status,Ada,Bob|a,,TRUE,FALSE|b,,TRUE,FALSE|c,,FALSE,TRUE|d,Absent,FALSE,FALSE", &boxes, ""),
+        ("Member,Attendance,Vote|a,,Ada|b,,Ada|c,,Bob|d,,|e,Absent,", &one_cell, "Ada"),
+        ("Member,Present,Proxy,Vote|a,yes,,Ada|b,yes,,Ada|c,yes,,Bob|d,no,a,", &one_cell, "Ada"),
+    ] {
+        assert_eq!(outcome(quorate(), text, options).unwrap().0, winner, "{text}");
+    }
 }
 
 #[test]
@@ -142,6 +150,8 @@ fn a_doubted_figure_makes_up_no_quorum_once_the_candidates_are_listed() {
         assert_eq!(winner, "", "{rows}");
         assert_has(&notes, "is left out of the turnout");
     }
+    let text = "Candidate,Votes|Ada,2|Bob,1|,|Dee,20|Cyd,9";
+    assert_eq!(outcome(quorate(), text, &listing(&["Ada", "Bob", "Dee"])).unwrap().0, "Dee");
 }
 
 #[test]

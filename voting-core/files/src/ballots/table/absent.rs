@@ -5,24 +5,35 @@ use super::cells::{Mark, mark};
 use super::plan::{Layout, Plan};
 use super::sheet::{Row, Sheet};
 use super::vocabulary::{folded, says_absent};
+use crate::ballots::answers::side;
+use crate::ballots::words::has_word;
 use crate::ballots::{ReadError, ReadOptions};
 use crate::blt::clip;
 
 /// The headings of a column in which those who took part are ticked.
 const PRESENT: [&str; 7] = ["present", "attended", "attending", "attendance", "anwesend", "présent", "presente"];
+/// Words in the heading of a column that says who voted for an absent member.
+const PROXY: &str = "proxy represented vollmacht vertreten pouvoir procuration";
 
 /// A column that has neither votes nor voters, and so may say who was absent.
 struct OtherColumn<'a> {
     at: usize,
     heading: &'a str,
-    ticks_absent: bool,
-    ticks_present: bool,
+    kind: Kind,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Kind {
+    TicksAbsent,
+    TicksPresent,
+    Proxy,
+    Unknown,
 }
 
 /// Skips the rows that another column shows to be absent members'. With a list of candidates, it also skips those that vote for
 /// `Absent`; without one, that may be an answer, and is left to the count.
 pub(super) fn skip(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions, account: &mut Account) -> Result<(), ReadError> {
-    let others = other_columns(plan);
+    let others = other_columns(sheet, plan)?;
     let checks_choices = !options.candidates.is_empty() && may_choose_absent(&plan.layout);
     if others.is_empty() && !checks_choices {
         return Ok(());
@@ -50,15 +61,38 @@ pub(super) fn skip(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions
     Ok(())
 }
 
-fn other_columns(plan: &Plan) -> Vec<OtherColumn<'_>> {
+fn other_columns<'a>(sheet: &mut Sheet<'_, '_>, plan: &'a Plan) -> Result<Vec<OtherColumn<'a>>, ReadError> {
     let mut others = Vec::new();
+    let mut has_present = false;
     for (at, heading) in plan.headings.iter().enumerate() {
-        if !plan.layout.uses(at) && plan.weight != Some(at) && !plan.voters.contains(&at) {
-            let ticks_present = PRESENT.contains(&folded(heading).as_str());
-            others.push(OtherColumn { at, heading, ticks_absent: says_absent(heading), ticks_present });
+        if plan.layout.uses(at) || plan.weight == Some(at) || plan.voters.contains(&at) {
+            continue;
         }
+        let text = folded(heading);
+        let kind = if says_absent(heading) {
+            Kind::TicksAbsent
+        } else if has_word(&text, PROXY) {
+            Kind::Proxy
+        } else if !has_present && PRESENT.contains(&text.as_str()) {
+            has_present = true;
+            // If nobody is ticked, the column notes only the exceptions.
+            if has_ticks(sheet, plan, at)? { Kind::TicksPresent } else { Kind::Unknown }
+        } else {
+            Kind::Unknown
+        };
+        others.push(OtherColumn { at, heading, kind });
     }
-    others
+    Ok(others)
+}
+
+fn has_ticks(sheet: &mut Sheet<'_, '_>, plan: &Plan, at: usize) -> Result<bool, ReadError> {
+    let mut is_found = false;
+    sheet.rows(&mut |row| {
+        let cell = row.cell(at);
+        is_found = row.line > plan.head_line && (is_ticked(cell) || PRESENT.contains(&folded(cell).as_str()));
+        Ok(!is_found)
+    })?;
+    Ok(is_found)
 }
 
 fn may_choose_absent(layout: &Layout) -> bool {
@@ -71,26 +105,40 @@ fn may_choose_absent(layout: &Layout) -> bool {
 
 /// Says what shows that a row without a vote is an absent member's. One with a vote stays, because a proxy may have cast it.
 fn sign_beside_votes(row: &Row, layout: &Layout, others: &[OtherColumn<'_>]) -> Option<String> {
-    // Among the candidates' columns, a spreadsheet writes `0` or `FALSE` for an empty box. Any other `No` may be a vote.
-    let is_empty_box = |cell: &str| cell == "0" || cell.eq_ignore_ascii_case("false");
-    let has_boxes = matches!(layout, Layout::Candidates(_));
-    let is_blank = |cell: &str| matches!(cell, "" | "-" | "–" | "—" | "☐") || (has_boxes && is_empty_box(cell));
-    if row.width() == 0 || row.cells().enumerate().any(|(at, cell)| !is_blank(cell) && layout.uses(at)) {
+    let has_tick = |column: &&OtherColumn<'_>| column.kind == Kind::TicksAbsent && is_ticked(row.cell(column.at));
+    let ticked = others.iter().find(has_tick);
+    if has_vote(row, layout, ticked.is_some()) || row.width() == 0 {
         return None;
+    }
+    if others.iter().any(|column| column.kind == Kind::Proxy && is_marked(row.cell(column.at))) {
+        return None;
+    }
+    if let Some(column) = ticked {
+        return Some(format!("has a tick under `{}` and no vote", clip(column.heading)));
     }
     for column in others {
         let cell = row.cell(column.at);
         if says_absent(cell) {
             return Some(format!("says `{}` and has no vote", clip(cell)));
         }
-        if column.ticks_absent && matches!(mark(cell), Mark::Tick | Mark::Number(1)) {
-            return Some(format!("has a tick under `{}` and no vote", clip(column.heading)));
-        }
-        if column.ticks_present && !is_marked(cell) {
+        if column.kind == Kind::TicksPresent && !is_marked(cell) {
             return Some(format!("has neither a vote nor a tick under `{}`", clip(column.heading)));
         }
     }
     None
+}
+
+/// A `No` may be a vote against. If `Absent` is one of the boxes, though, it only stands for an empty one, as `FALSE` always does.
+fn has_vote(row: &Row, layout: &Layout, has_box_for_absent: bool) -> bool {
+    let Layout::Candidates(columns) = layout else {
+        return row.cells().enumerate().any(|(at, cell)| !matches!(cell, "" | "-" | "–" | "—") && layout.uses(at));
+    };
+    let is_against = |cell: &str| !has_box_for_absent && side(cell).is_some() && cell != "0" && !cell.eq_ignore_ascii_case("false");
+    columns.iter().map(|column| row.cell(column.at)).any(|cell| is_marked(cell) || is_against(cell))
+}
+
+fn is_ticked(cell: &str) -> bool {
+    matches!(mark(cell), Mark::Tick | Mark::Number(1))
 }
 
 fn is_marked(cell: &str) -> bool {

@@ -571,7 +571,7 @@ impl Subtotals {
             }
         }
         for (line, name) in &self.unlisted {
-            if !account.is_skipped(*line) && self.odd_names.outweighs_names(name) {
+            if !account.is_skipped(*line) && self.odd_names.outweighs_names(name) && votes_of(name) > for_listed {
                 notes.push(left_out(*line, name));
                 all = all.saturating_sub(votes_of(name));
                 account.skip_row(*line);
