@@ -21,6 +21,9 @@ const ATTENDED: &str = "they have been checked in. The attendance list and the m
 pub(crate) async fn after_correction(election: &Election, before: Option<&CardVoter>, out: &Output) -> Option<CardVoter> {
     let before = before?;
     let now = entry(election, &before.label).await?;
+    if now.link == CardLink::Over && now.name != before.name {
+        out.warn("voting is over, and lists and minutes now show the new name for whatever was done under this number");
+    }
     if matches!(now.link, CardLink::OwnKey | CardLink::Over | CardLink::Struck | CardLink::Frozen) {
         return None;
     }

@@ -129,6 +129,13 @@ fn a_buyer_gets_neither_the_sellers_address_nor_their_attendance_unawares() {
     let exported = admin.json(&["members", "export", "1"]).to_string();
     assert!(exported.contains("Spring") && !exported.contains("Private Lane"), "{exported}");
     admin.run(&["voters", "edit", "Spring", "2", "--name", "Kim Roe"]).exits(0).says("they have been checked in");
+
+    admin.run(&["members", "edit", "2", "--name", "Al Bay", "--email", ""]).exits(0);
+    admin.line("members card 2").exits(0).says("The member list does not have this address: ben@example.org");
+    admin.line("members edit 2 --update-rolls").exits(0).says("their link was replaced");
+
+    admin.line("meetings close Spring --yes").exits(0);
+    admin.run(&["voters", "edit", "Spring", "1", "--name", "Jo Kay"]).exits(0).says("now show the new name");
 }
 
 #[test]

@@ -320,7 +320,11 @@ fn standing(voter: &CardVoter) -> Vec<String> {
     );
     for fact in &voter.outdated {
         let what = if fact.fact == "name" { "name" } else { "address" };
-        lines.push(format!("The member list has another {what}: {}", fact.new.replace('\n', ", ")));
+        if fact.new.is_empty() {
+            lines.push(format!("The member list does not have this {what}: {}", fact.old.replace('\n', ", ")));
+        } else {
+            lines.push(format!("The member list has another {what}: {}", fact.new.replace('\n', ", ")));
+        }
     }
     lines
 }

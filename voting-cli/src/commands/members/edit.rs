@@ -46,7 +46,7 @@ pub(super) struct EditArgs {
     number: Option<String>,
     #[command(flatten)]
     details: DetailArgs,
-    /// Also give a changed address to the current elections that have the old one; on its own, to all that have another
+    /// Also give a changed address to the current elections that have the old one; if no address changes, update all that have another
     #[arg(long)]
     update_rolls: bool,
 }
@@ -136,9 +136,13 @@ pub(super) async fn edit(args: EditArgs, members: &Members, context: &Context) -
     let mut refusal = None;
     if args.update_rolls {
         let mut rolls = std::mem::take(&mut saved.outdated_rolls);
-        // This edit may have outdated no roll, but an earlier one has.
-        if rolls.is_empty() {
-            rolls = differing(members, &saved.member).await?;
+        // A new address spares the rolls that were given one of their own.
+        if saved.member.email == read.email && saved.member.postal == read.postal {
+            for roll in differing(members, &saved.member).await? {
+                if rolls.iter().all(|other| other.election != roll.election) {
+                    rolls.push(roll);
+                }
+            }
         }
         for roll in rolls {
             let election = managed(&context.client()?, &roll.election).await?;

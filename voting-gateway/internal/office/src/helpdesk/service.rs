@@ -87,7 +87,12 @@ pub(super) fn outdated(voter: &Voter, member: &MemberRecord) -> Vec<FactCorrecti
 /// alone, the member would share that person's link. None of that person's addresses may stay either.
 pub(super) fn add_other_name(facts: &mut Vec<FactCorrection>, voter: &Voter, member: &Known) {
     if voter.is_passing_to(&member.voter) || (!facts.is_empty() && voter.is_stranger_to(&member.voter)) {
-        *facts = outdated(voter, &member.record);
+        for fact in outdated(voter, &member.record) {
+            let is_unknown = fact.fact == "email" && !member.list_has_emails;
+            if !is_unknown && facts.iter().all(|other| other.fact != fact.fact) {
+                facts.push(fact);
+            }
+        }
         facts.push(FactCorrection { fact: "name".to_owned(), old: voter.name.clone(), new: member.voter.name.clone() });
     }
 }

@@ -22,6 +22,8 @@ pub struct Known {
     pub labels: Vec<String>,
     /// Whether they have an address that no other member has.
     pub has_own_address: bool,
+    /// Whether anybody in the list has an email address. If nobody has, a roll may know theirs all the same.
+    pub list_has_emails: bool,
 }
 
 impl MemberList {
@@ -56,7 +58,8 @@ impl MemberList {
         if let Some(address) = own.filter(|address| !labels.contains(address)) {
             labels.push(address);
         }
-        Known { record: self.record(member), voter, labels, has_own_address }
+        let list_has_emails = self.iter().any(|other| other.details.email.is_some() || other.label.contains('@'));
+        Known { record: self.record(member), voter, labels, has_own_address, list_has_emails }
     }
 
     pub(super) fn record(&self, member: &Member) -> MemberRecord {
