@@ -1,1 +1,0 @@
-export{default}from"./count.en-3354b8a1.js"

@@ -1,0 +1,1 @@
+export{default}from"./decisions.en-6d11116c.js"

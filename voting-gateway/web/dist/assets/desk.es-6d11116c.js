@@ -1,0 +1,1 @@
+export{default}from"./desk.en-6d11116c.js"

@@ -1,0 +1,1 @@
+export{default}from"./network.en-6d11116c.js"

@@ -1,0 +1,1 @@
+export{default}from"./trusteeMail.en-6d11116c.js"

@@ -1,1 +1,0 @@
-import{o as e}from"./settings-BQDa3vOw.js";import{dt as t}from"./ballot-rmRfkW9J.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};
