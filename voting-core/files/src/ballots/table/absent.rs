@@ -89,7 +89,7 @@ fn has_ticks(sheet: &mut Sheet<'_, '_>, plan: &Plan, at: usize) -> Result<bool, 
     let mut is_found = false;
     sheet.rows(&mut |row| {
         let cell = row.cell(at);
-        is_found = row.line > plan.head_line && (is_ticked(cell) || PRESENT.contains(&folded(cell).as_str()));
+        is_found = row.line > plan.head_line && says_yes(cell);
         Ok(!is_found)
     })?;
     Ok(is_found)
@@ -110,7 +110,7 @@ fn sign_beside_votes(row: &Row, layout: &Layout, others: &[OtherColumn<'_>]) -> 
     if has_vote(row, layout, ticked.is_some()) || row.width() == 0 {
         return None;
     }
-    if others.iter().any(|column| column.kind == Kind::Proxy && is_marked(row.cell(column.at))) {
+    if others.iter().any(|column| column.kind == Kind::Proxy && says_yes(row.cell(column.at))) {
         return None;
     }
     if let Some(column) = ticked {
@@ -135,6 +135,11 @@ fn has_vote(row: &Row, layout: &Layout, has_box_for_absent: bool) -> bool {
     };
     let is_against = |cell: &str| !has_box_for_absent && side(cell).is_some() && cell != "0" && !cell.eq_ignore_ascii_case("false");
     columns.iter().map(|column| row.cell(column.at)).any(|cell| is_marked(cell) || is_against(cell))
+}
+
+/// Whether a cell has a tick, or a text that serves as one: a name, initials, a time.
+fn says_yes(cell: &str) -> bool {
+    is_marked(cell) && mark(cell) != Mark::NoOpinion && !says_absent(cell)
 }
 
 fn is_ticked(cell: &str) -> bool {
