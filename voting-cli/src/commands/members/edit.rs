@@ -136,12 +136,16 @@ pub(super) async fn edit(args: EditArgs, members: &Members, context: &Context) -
     let mut refusal = None;
     if args.update_rolls {
         let mut rolls = std::mem::take(&mut saved.outdated_rolls);
-        // A new address spares the rolls that were given one of their own.
-        if saved.member.email == read.email && saved.member.postal == read.postal {
-            for roll in differing(members, &saved.member).await? {
-                if rolls.iter().all(|other| other.election != roll.election) {
-                    rolls.push(roll);
-                }
+        let has_new_address = saved.member.email != read.email || saved.member.postal != read.postal;
+        for roll in differing(members, &saved.member).await? {
+            if rolls.iter().any(|other| other.election == roll.election) {
+                continue;
+            }
+            // This roll may have been given an address of its own, so a new one only gets it a warning.
+            if has_new_address {
+                saved.outdated_rolls.push(roll);
+            } else {
+                rolls.push(roll);
             }
         }
         for roll in rolls {

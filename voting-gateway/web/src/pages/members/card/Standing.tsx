@@ -44,29 +44,28 @@ export function Standing({ election, voter, member, onMoved }: StandingProps): R
 function Outdated({ election, voter: { label, outdated }, onMoved }: Omit<StandingProps, 'member'>): ReactElement {
   const t = useTranslations('members.card.outdated');
   const queries = useQueryClient();
-  // An address without a new value is the last holder's, and goes with their name.
-  const shown = outdated.filter(({ fact, new: now }) => fact === 'name' || now !== '');
-  const isNameAlone = shown.every(({ fact }) => fact === 'name');
+  const hasNewAddress = outdated.some(({ fact, new: now }) => fact !== 'name' && now !== '');
+  const describe = ({ fact, old, new: now }: (typeof outdated)[number]): string => {
+    if (fact === 'name') return t(hasNewAddress ? 'name' : 'nameAlone', { name: now });
+    if (now === '') return t('removed', { address: old.replaceAll('\n', ', ') });
+    return t(fact === 'email' ? 'email' : 'postal', { address: now.replaceAll('\n', ', ') });
+  };
   const updating = useMutation({
     mutationFn: () => correctVoter(election, label, Object.fromEntries(outdated.map(({ fact, new: now }) => [fact, now]))),
     onSuccess: () => {
-      toast(t(isNameAlone ? 'nameDone' : 'done'));
+      toast(t(hasNewAddress ? 'done' : 'nameDone'));
       onMoved();
     },
     onSettled: () => refreshMembers(queries),
   });
   return (
     <Notice>
-      {shown.map(({ fact, new: now }) => (
-        <p key={fact}>
-          {fact === 'name'
-            ? t(isNameAlone ? 'nameAlone' : 'name', { name: now })
-            : t(fact === 'email' ? 'email' : 'postal', { address: now.replaceAll('\n', ', ') })}
-        </p>
+      {outdated.map((one) => (
+        <p key={one.fact}>{describe(one)}</p>
       ))}
       <div>
         <Button busy={updating.isPending} onClick={() => updating.mutate()}>
-          {t(isNameAlone ? 'useName' : 'use')}
+          {t(hasNewAddress ? 'use' : 'useName')}
         </Button>
       </div>
       {updating.error && <AdminProblem error={updating.error} />}
