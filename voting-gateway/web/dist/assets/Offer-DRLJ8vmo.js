@@ -1,1 +1,0 @@
-import{P as e}from"./index-DxFJvt3C.js";import{Wt as i,rn as n,vn as r}from"./application-B4Jp7hEf.js";import{t}from"./BackButton-zW-3tW96.js";var a=r();function o({code:r,isMain:o}){let s=n(`mistakes.short`);return r===e.refusedCode?a.jsxs(i,{children:[a.jsxs(`p`,{children:[s(`ended`),` `,s(`counts`)]}),a.jsx(t,{code:r})]}):a.jsx(t,{code:r,isMain:o})}export{o as default};

@@ -1,0 +1,1 @@
+export{default}from"./chair.en-e5ad3d6d.js"

@@ -1,1 +1,0 @@
-export{default}from"./decisions.en-6d11116c.js"

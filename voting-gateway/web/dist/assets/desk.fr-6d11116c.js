@@ -1,1 +1,0 @@
-export{default}from"./desk.en-6d11116c.js"

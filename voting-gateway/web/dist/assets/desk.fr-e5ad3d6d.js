@@ -1,0 +1,1 @@
+export{default}from"./desk.en-e5ad3d6d.js"

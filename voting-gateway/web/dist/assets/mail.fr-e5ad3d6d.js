@@ -1,0 +1,1 @@
+export{default}from"./mail.en-e5ad3d6d.js"

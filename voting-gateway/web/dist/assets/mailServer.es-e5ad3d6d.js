@@ -1,0 +1,1 @@
+export{default}from"./mailServer.en-e5ad3d6d.js"

@@ -1,0 +1,1 @@
+export{default}from"./members.en-e5ad3d6d.js"

@@ -1,0 +1,1 @@
+export{default}from"./network.en-e5ad3d6d.js"

@@ -1,1 +1,0 @@
-export{default}from"./network.en-6d11116c.js"

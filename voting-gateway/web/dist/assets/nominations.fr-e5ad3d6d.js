@@ -1,0 +1,1 @@
+export{default}from"./nominations.en-e5ad3d6d.js"

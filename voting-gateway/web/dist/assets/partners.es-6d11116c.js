@@ -1,1 +1,0 @@
-export{default}from"./partners.en-6d11116c.js"

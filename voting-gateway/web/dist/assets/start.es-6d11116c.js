@@ -1,1 +1,0 @@
-export{default}from"./start.en-6d11116c.js"

@@ -1,1 +1,0 @@
-import{o as e}from"./settings-BC2QC4IY.js";import{dt as t}from"./ballot-AUzYz3kx.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};

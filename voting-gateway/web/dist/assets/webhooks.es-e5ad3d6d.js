@@ -1,0 +1,1 @@
+export{default}from"./webhooks.en-e5ad3d6d.js"
