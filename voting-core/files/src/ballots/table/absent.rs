@@ -85,14 +85,21 @@ fn other_columns<'a>(sheet: &mut Sheet<'_, '_>, plan: &'a Plan) -> Result<Vec<Ot
     Ok(others)
 }
 
+/// Whether a column ticks those who were present. Other text serves as a tick only if most voters have some; a lone `Late` does not.
 fn has_ticks(sheet: &mut Sheet<'_, '_>, plan: &Plan, at: usize) -> Result<bool, ReadError> {
-    let mut is_found = false;
+    let mut has_tick = false;
+    let mut voters = 0_u64;
+    let mut with_text = 0_u64;
     sheet.rows(&mut |row| {
-        let cell = row.cell(at);
-        is_found = row.line > plan.head_line && says_yes(cell);
-        Ok(!is_found)
+        if row.line > plan.head_line && has_vote(row, &plan.layout, false) {
+            let cell = row.cell(at);
+            has_tick = is_ticked(cell) || PRESENT.contains(&folded(cell).as_str());
+            voters += 1;
+            with_text += u64::from(says_yes(cell));
+        }
+        Ok(!has_tick)
     })?;
-    Ok(is_found)
+    Ok(has_tick || with_text > voters / 2)
 }
 
 fn may_choose_absent(layout: &Layout) -> bool {
