@@ -132,10 +132,17 @@ fn a_buyer_gets_neither_the_sellers_address_nor_their_attendance_unawares() {
 
     admin.run(&["members", "edit", "2", "--name", "Al Bay", "--email", ""]).exits(0);
     admin.line("members card 2").exits(0).says("The member list does not have this address: ben@example.org");
-    admin.line("members edit 2 --update-rolls").exits(0).says("their link was replaced");
+    admin
+        .line("members edit 2 --update-rolls")
+        .exits(0)
+        .says("their link was replaced")
+        .says("ben@example.org, so it was taken off");
 
     admin.line("members edit 1 --email typo@example.org").exits(0);
-    admin.line("members edit 1 --email ng@example.org --update-rolls").exits(0).says("still has the old address");
+    admin
+        .line("members edit 1 --email ng@example.org --update-rolls")
+        .exits(0)
+        .says("a different address for them, which was kept");
 
     admin.line("meetings close Spring --yes").exits(0);
     admin.run(&["voters", "edit", "Spring", "1", "--name", "Jo Kay"]).exits(0).says("now show the new name");

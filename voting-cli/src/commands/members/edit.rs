@@ -143,7 +143,11 @@ pub(super) async fn edit(args: EditArgs, members: &Members, context: &Context) -
             }
             // This roll may have been given an address of its own, so a new one only gets it a warning.
             if has_new_address {
-                saved.outdated_rolls.push(roll);
+                out.warn(format!(
+                    "the roll of `{}` has a different address for them, which was kept. To replace it on all such rolls: voting \
+                     members edit {} --update-rolls",
+                    roll.title, saved.member.label
+                ));
             } else {
                 rolls.push(roll);
             }
@@ -160,6 +164,9 @@ pub(super) async fn edit(args: EditArgs, members: &Members, context: &Context) -
                 continue;
             }
             out.note(format!("The roll of `{}` has the new {} now.", roll.title, what_differs(&roll)));
+            for fact in roll.facts.iter().filter(|fact| fact.fact != "name" && fact.new.is_empty()) {
+                out.note(format!("The member list does not have {}, so it was taken off that roll.", fact.old.replace('\n', ", ")));
+            }
             link_advice::after_correction(&election, before.as_ref(), out).await;
         }
     }
