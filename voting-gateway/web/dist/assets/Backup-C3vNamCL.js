@@ -1,1 +1,0 @@
-import{ft as e,rn as r,vn as n}from"./application-_g_yut16.js";import"./index-Dq6XP77J.js";/* empty css              */import{t}from"./BackupSetup-x_3tg5zg.js";var i=n();function a(){let n=r();return i.jsx(e,{title:n(`start.steps.backup.name`),lead:n(`start.steps.backup.lead`),children:i.jsx(t,{})})}export{a as default};

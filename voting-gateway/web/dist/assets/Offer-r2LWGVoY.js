@@ -1,1 +1,0 @@
-import{P as e}from"./index-Dq6XP77J.js";import{Wt as i,rn as n,vn as r}from"./application-_g_yut16.js";import{t}from"./BackButton-DnY7Kw1U.js";var a=r();function o({code:r,isMain:o}){let s=n(`mistakes.short`);return r===e.refusedCode?a.jsxs(i,{children:[a.jsxs(`p`,{children:[s(`ended`),` `,s(`counts`)]}),a.jsx(t,{code:r})]}):a.jsx(t,{code:r,isMain:o})}export{o as default};

@@ -1,1 +1,0 @@
-import{o as e}from"./settings-DOHFAj7M.js";import{dt as t}from"./ballot-Bk2K5Am4.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};
