@@ -339,8 +339,9 @@ counter mixer recounter:
 	@[ "$$($(WASM_SOURCES) $@)" = "$$(cat $(BUILT_$@)/source.sha256)" ] || $(MAKE) $@-anew
 
 # The counter is the largest download. Sorted by name, similar functions compress better; the skipped passes would undo some of that.
-# A second round of -Oz finds a little more. The lowest kilobyte of memory is the far end of the stack, so no data lies there.
-SHRINK_counter := -Oz -Oz --low-memory-unused \
+# Rebuilding the control flow between rounds of -Oz finds a little more. The lowest kilobyte of memory is the far end of the stack, so
+# no data lies there.
+SHRINK_counter := -Oz --flatten --rereloop -Oz -Oz --low-memory-unused \
   $(addprefix --skip-pass=,inlining-optimizing merge-similar-functions local-cse code-folding) --reorder-functions-by-name --strip-debug
 
 .PHONY: counter-anew mixer-anew recounter-anew
