@@ -135,6 +135,7 @@ fn another_column_may_say_who_was_absent() {
         ("Member,Status,Ada,Bob|a,,TRUE,FALSE|b,,TRUE,FALSE|c,,FALSE,TRUE|d,Absent,FALSE,FALSE", &boxes, ""),
         ("Member,Attendance,Vote|a,,Ada|b,,Ada|c,,Bob|d,,|e,Absent,", &one_cell, "Ada"),
         ("Member,Attendance,Vote|a,,Ada|b,,Ada|c,Late,Bob|d,,|e,Absent,", &one_cell, "Ada"),
+        ("Member,Present,Vote|a,,Ada|b,,Ada|c,Late,Bob|d,no,", &one_cell, ""),
         ("Member,Attendance,Vote|a,In person,Ada|b,Online,Ada|c,In person,Bob|d,,", &one_cell, ""),
         ("Member,Present,Proxy,Vote|a,yes,,Ada|b,yes,,Ada|c,yes,,Bob|d,no,N/A,", &one_cell, ""),
         ("Member,Present/Proxy,Vote|a,Present,Ada|b,Proxy,Ada|c,Present,Bob|d,Absent,", &one_cell, ""),

@@ -26,6 +26,8 @@ struct OtherColumn<'a> {
 enum Kind {
     TicksAbsent,
     TicksPresent,
+    /// A column such as `Present` that notes only the exceptions.
+    Exceptions,
     Proxy,
     Unknown,
 }
@@ -75,8 +77,7 @@ fn other_columns<'a>(sheet: &mut Sheet<'_, '_>, plan: &'a Plan) -> Result<Vec<Ot
             Kind::Proxy
         } else if !has_present && PRESENT.contains(&text.as_str()) {
             has_present = true;
-            // If nobody is ticked, the column notes only the exceptions.
-            if has_ticks(sheet, plan, at)? { Kind::TicksPresent } else { Kind::Unknown }
+            if has_ticks(sheet, plan, at)? { Kind::TicksPresent } else { Kind::Exceptions }
         } else {
             Kind::Unknown
         };
@@ -128,7 +129,8 @@ fn sign_beside_votes(row: &Row, layout: &Layout, others: &[OtherColumn<'_>]) -> 
         if says_absent(cell) {
             return Some(format!("says `{}` and has no vote", clip(cell)));
         }
-        if column.kind == Kind::TicksPresent && !is_marked(cell) {
+        let says_no = column.kind == Kind::Exceptions && side(cell).is_some() && !is_marked(cell);
+        if says_no || (column.kind == Kind::TicksPresent && !is_marked(cell)) {
             return Some(format!("has neither a vote nor a tick under `{}`", clip(column.heading)));
         }
     }
