@@ -139,10 +139,7 @@ fn a_buyer_gets_neither_the_sellers_address_nor_their_attendance_unawares() {
         .says("ben@example.org, so it was taken off");
 
     admin.line("members edit 1 --email typo@example.org").exits(0);
-    admin
-        .line("members edit 1 --email ng@example.org --update-rolls")
-        .exits(0)
-        .says("a different address for them, which was kept");
+    admin.line("members edit 1 --email ng@example.org --update-rolls").exits(0).says("address, and was left as it is");
 
     admin.line("meetings close Spring --yes").exits(0);
     admin.run(&["voters", "edit", "Spring", "1", "--name", "Jo Kay"]).exits(0).says("now show the new name");

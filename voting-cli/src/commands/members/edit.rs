@@ -134,6 +134,7 @@ pub(super) async fn edit(args: EditArgs, members: &Members, context: &Context) -
     details.number = args.number.or(details.number);
     let mut saved = members.replace(&read, &details).await?;
     let mut refusal = None;
+    let mut spared = Vec::new();
     if args.update_rolls {
         let mut rolls = std::mem::take(&mut saved.outdated_rolls);
         let has_new_address = saved.member.email != read.email || saved.member.postal != read.postal;
@@ -143,11 +144,7 @@ pub(super) async fn edit(args: EditArgs, members: &Members, context: &Context) -
             }
             // This roll may have been given an address of its own, so a new one only gets it a warning.
             if has_new_address {
-                out.warn(format!(
-                    "the roll of `{}` has a different address for them, which was kept. To replace it on all such rolls: voting \
-                     members edit {} --update-rolls",
-                    roll.title, saved.member.label
-                ));
+                spared.push(roll);
             } else {
                 rolls.push(roll);
             }
@@ -177,6 +174,15 @@ pub(super) async fn edit(args: EditArgs, members: &Members, context: &Context) -
             "the roll of `{title}` still has the old {what}. To update it: voting members edit {label} --update-rolls"
         ));
     }
+    for roll in &spared {
+        let what = what_differs(roll);
+        out.warn(format!(
+            "the roll of `{}` does not have the member list's {what}, and was left as it is. To update all such rolls: voting members \
+             edit {} --update-rolls",
+            roll.title, saved.member.label
+        ));
+    }
+    saved.outdated_rolls.append(&mut spared);
     if let Some(error) = refusal {
         out.note("The member list has the new details.");
         return Err(error.into());
