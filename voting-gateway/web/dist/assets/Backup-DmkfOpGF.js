@@ -1,1 +1,0 @@
-import{ft as e,rn as r,vn as n}from"./application-DJ9xUk3X.js";import"./index-DQr0YJHB.js";/* empty css              */import{t}from"./BackupSetup-CJl89Xcx.js";var i=n();function a(){let n=r();return i.jsx(e,{title:n(`start.steps.backup.name`),lead:n(`start.steps.backup.lead`),children:i.jsx(t,{})})}export{a as default};

@@ -1,1 +1,0 @@
-import{P as e}from"./index-DQr0YJHB.js";import{Wt as i,rn as n,vn as r}from"./application-DJ9xUk3X.js";import{t}from"./BackButton-BYTt0ixR.js";var a=r();function o({code:r,isMain:o}){let s=n(`mistakes.short`);return r===e.refusedCode?a.jsxs(i,{children:[a.jsxs(`p`,{children:[s(`ended`),` `,s(`counts`)]}),a.jsx(t,{code:r})]}):a.jsx(t,{code:r,isMain:o})}export{o as default};

@@ -1,1 +1,0 @@
-import{o as e}from"./settings-Sn4l3nNo.js";import{dt as t}from"./ballot-C9h8l5Zg.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};
