@@ -115,11 +115,13 @@ fn another_column_may_say_who_was_absent() {
     let quorate = || FileCounter::new(Rules { thresholds, roll: Some(6), ..Rules::of(Plurality) }, read_rules(""));
     let boxes = ReadOptions { candidate_columns: names(&["Ada", "Bob"]), ..ReadOptions::default() };
     let one_cell = ReadOptions { rank_columns: names(&["Vote"]), ..ReadOptions::default() };
+    let listed = listing(&["Ada", "Bob"]);
+    let ticks = ["x,", ",x", ","];
     for (heading, present, absent) in
         [("Attendance", "Present", "Absent"), ("Status", "", "Excused"), ("Present", "yes", "no"), ("Anwesend", "x", "")]
     {
         for (options, columns, [ada, bob, blank]) in
-            [(&boxes, "Ada,Bob", ["x,", ",x", ","]), (&one_cell, "Vote", ["Ada", "Bob", ""])]
+            [(&boxes, "Ada,Bob", ticks), (&listed, "Ada,Bob", ticks), (&one_cell, "Vote", ["Ada", "Bob", ""])]
         {
             let winner = |last: String| {
                 let text = format!("Member,{heading},{columns}|a,{present},{ada}|b,{present},{ada}|c,{present},{bob}|d,{last}");
@@ -140,8 +142,46 @@ fn another_column_may_say_who_was_absent() {
         ("Member,Present,Proxy,Vote|a,yes,,Ada|b,yes,,Ada|c,yes,,Bob|d,no,N/A,", &one_cell, ""),
         ("Member,Present/Proxy,Vote|a,Present,Ada|b,Proxy,Ada|c,Present,Bob|d,Absent,", &one_cell, ""),
         ("Member,Present,Proxy,Vote|a,yes,,Ada|b,yes,,Ada|c,yes,,Bob|d,no,a,", &one_cell, "Ada"),
+        ("Member,Present,Proxy,Vote|a,yes,,Ada|b,yes,,Ada|c,yes,,Bob|d,no,None,", &one_cell, ""),
+        ("Member,Present,Vote|a,yes,Ada|b,yes,Ada|c,yes,Bob|d,N/A,", &one_cell, ""),
+        ("Member,Present,Vote|a,yes,Ada|b,yes,Ada|c,yes,Bob|d,Abstained,", &one_cell, "Ada"),
+        ("Member,Present,Proxies,Vote|a,x,,Ada|b,x,,Ada|c,x,,Bob|d,,a,", &one_cell, "Ada"),
+        ("Member,Anwesend,Vertretung,Vote|a,x,,Ada|b,x,,Ada|c,x,,Bob|d,,a,", &one_cell, "Ada"),
+        ("Member,Earlier,Present,Vote|a,For,yes,Ada|b,For,yes,Ada|c,For,yes,Bob|d,Not voting,yes,", &one_cell, "Ada"),
+        ("Member,Attendance,Vote|a,P,Ada|b,P,Ada|c,P,Bob|d,A,", &one_cell, ""),
+        ("Member,Anwesend,Vote|a,A,Ada|b,A,Ada|c,A,Bob|d,A,", &one_cell, "Ada"),
+        ("Member,Anwesend,Vote|a,ja,Ada|b,ja,Ada|c,ja,Bob|d,krank,", &one_cell, ""),
+        ("Member,Present,Online,Vote|a,x,,Ada|b,x,,Ada|c,,x,Bob|d,,x,", &one_cell, "Ada"),
+        ("Member,Present,Representative,Vote|a,yes,Jo,Ada|b,yes,Al,Ada|c,yes,Mo,Bob|d,no,Ed,", &one_cell, ""),
+        ("Member,Present,Status,Vote|a,x,,Ada|b,x,,Ada|c,x,,Bob|d,E,Excused,", &one_cell, ""),
+        ("Member,Present,Proxy,Ada,Bob|a,x,,x,|b,x,,x,|c,x,,,x|d,,x,,", &listed, "Ada"),
+        ("Member,Present,Ada,Bob,Cyd|a,x,x,,|b,x,x,,|c,x,,x,|d,,,,x", &listed, "Ada"),
     ] {
         assert_eq!(outcome(quorate(), text, options).unwrap().0, winner, "{text}");
+    }
+}
+
+#[test]
+fn a_column_of_attendance_is_not_elected() {
+    for (heading, present) in [("Present", "x"), ("Present", "yes"), ("Anwesend", "1"), ("Attendance", "P"), ("Proxy", "x")] {
+        for (first, second) in [("Ada", "Bob"), ("For", "Against")] {
+            let text = format!("Name,{heading},Vote|Ann,{present},{first}|Ben,{present},{first}|Cat,{present},{second}|Dan,,");
+            assert_eq!(plain("", &text).unwrap().0, first, "{text}");
+        }
+    }
+    let (winner, notes) = plain("", "Name,Present,Vote|Ann,x,Ada|Ben,x,Ada|Cat,x,Bob|Dan,,|Eve,late,").unwrap();
+    assert_eq!(winner, "Ada");
+    assert_has(&notes, "line 6: a row that says `late` under `Present` and has no vote is counted as a blank ballot");
+    assert!(!notes.contains("not read: Name, Present"), "{notes}");
+
+    let approval = || FileCounter::new(Rules::of(voting_count::CountMethodId::Approval), read_rules(""));
+    let ticks = "Name,Present,Ada,Bob|Ann,x,x,|Ben,x,x,|Cat,x,,x";
+    assert_has(&outcome(approval(), ticks, &ReadOptions::default()).unwrap_err(), "`Present`");
+    let poll = "Name,Past,Present|Ann,,x|Ben,,x|Cat,x,";
+    assert_eq!(outcome(approval(), poll, &listing(&["Past", "Present"])).unwrap().0, "Present");
+    for (first, second) in [("In person", "Online"), ("Past", "Present")] {
+        let poll = format!("Name,{first},{second}|Ann,no,yes|Ben,no,yes|Cat,yes,yes");
+        assert_eq!(outcome(approval(), &poll, &ReadOptions::default()).unwrap().0, second);
     }
 }
 
@@ -154,6 +194,10 @@ fn a_doubted_figure_makes_up_no_quorum_once_the_candidates_are_listed() {
             outcome(quorate(), &format!("Candidate,Votes|Ada,7|Bob,5|{rows}"), &listing(&["Ada", "Bob"])).unwrap();
         assert_eq!(winner, "", "{rows}");
         assert_has(&notes, "is left out of the turnout");
+    }
+    for rows in [",|None of the above,20", ",|RON,20", "Re-open nominations,12|Abstain,7"] {
+        let (winner, _) = outcome(quorate(), &format!("Candidate,Votes|Ada,7|Bob,5|{rows}"), &listing(&["Ada", "Bob"])).unwrap();
+        assert_eq!(winner, "Ada", "a vote for nobody is a ballot: {rows}");
     }
     let text = "Candidate,Votes|Ada,2|Bob,1|,|Dee,20|Cyd,9";
     assert_eq!(outcome(quorate(), text, &listing(&["Ada", "Bob", "Dee"])).unwrap().0, "Dee");

@@ -164,7 +164,7 @@ fn an_unlabelled_last_row_of_sums_is_no_ballot() {
     ] {
         let file = read(text, method).file;
         assert_eq!(file.lines, 3, "{text}");
-        assert!(file.notes.iter().any(|note| note.0.starts_with("rows with totals")), "{text}");
+        assert!(file.notes.iter().any(|note| note.0.starts_with("rows that are not ballots")), "{text}");
         assert_eq!(plainly(text, method).elected(), ["Ada"], "{text}");
     }
     for (text, method) in

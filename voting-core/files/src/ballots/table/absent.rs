@@ -13,13 +13,21 @@ use crate::blt::clip;
 /// The headings of a column in which those who took part are ticked.
 const PRESENT: [&str; 7] = ["present", "attended", "attending", "attendance", "anwesend", "présent", "presente"];
 /// Words in the heading of a column that says who voted for an absent member.
-const PROXY: &str = "proxy represented vollmacht vertreten pouvoir procuration";
+const PROXY: &str = "proxy proxies represented vollmacht vertreten vertretung bevollmächtigter pouvoir procuration mandataire";
+/// The headings of a column in which those who took part from afar are ticked.
+const REMOTE: &str = "online remote zoom virtual";
+/// Why somebody stayed away, as a register says it.
+const EXCUSES: &str = "ill sick away holiday krank urlaub malade";
+/// What people write into a cell that does not apply, folded.
+const NOBODY: [&str; 7] = ["none", "nobody", "n a", "na", "keine", "niemand", "aucun"];
 
 /// A column that has neither votes nor voters, and so may say who was absent.
 struct OtherColumn<'a> {
     at: usize,
     heading: &'a str,
     kind: Kind,
+    /// Whether voters have `P`. Only then is `A` known to mean absent, rather than "attended" or "anwesend".
+    has_letters: bool,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -28,6 +36,7 @@ enum Kind {
     TicksPresent,
     /// A column such as `Present` that notes only the exceptions.
     Exceptions,
+    /// It shows that somebody took part without being in the room: by proxy, or online.
     Proxy,
     Unknown,
 }
@@ -35,12 +44,14 @@ enum Kind {
 /// Skips the rows that another column shows to be absent members'. With a list of candidates, it also skips those that vote for
 /// `Absent`; without one, that may be an answer, and is left to the count.
 pub(super) fn skip(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions, account: &mut Account) -> Result<(), ReadError> {
-    let others = other_columns(sheet, plan)?;
+    let votes = columns_of_votes(plan, options, account);
+    let others = other_columns(sheet, plan, &votes)?;
     let checks_choices = !options.candidates.is_empty() && may_choose_absent(&plan.layout);
     if others.is_empty() && !checks_choices {
         return Ok(());
     }
     let mut first = None;
+    let mut doubt = None;
     sheet.rows(&mut |row| {
         if row.line <= plan.head_line {
             return Ok(true);
@@ -49,58 +60,145 @@ pub(super) fn skip(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions
         let sign = if says_absent(choice) && !account.is_listed(choice) {
             Some(format!("says `{}`", clip(choice)))
         } else {
-            sign_beside_votes(row, &plan.layout, &others)
+            sign_beside_votes(row, &votes, &others)
         };
         if let Some(sign) = sign {
             account.skip_row(row.line);
             first.get_or_insert(sign);
+        } else if doubt.is_none() {
+            doubt = doubt_on(row, &votes, &others);
         }
         Ok(true)
     })?;
     if let Some(sign) = first {
         account.remark(format!("a row that {sign} is no ballot, and does not count towards the turnout"));
+        account.use_columns(|at, _| others.iter().any(|column| column.at == at && column.kind != Kind::Unknown));
+    }
+    if let Some(doubt) = doubt {
+        account.remark(doubt);
     }
     Ok(())
 }
 
-fn other_columns<'a>(sheet: &mut Sheet<'_, '_>, plan: &'a Plan) -> Result<Vec<OtherColumn<'a>>, ReadError> {
+/// Ticks under `Present` look like a candidate's. Once the user has listed the candidates, they are known to be none.
+fn columns_of_votes(plan: &Plan, options: &ReadOptions, account: &Account) -> Layout {
+    let mut layout = plan.layout.clone();
+    if let Layout::Candidates(columns) = &mut layout
+        && !options.candidates.is_empty()
+    {
+        columns.retain(|column| account.is_listed(&column.name) || kind_of(&column.name) == Kind::Unknown);
+    }
+    layout
+}
+
+/// Whether a heading says nothing but who took part, as `Present`, `Absent` and `Proxy` do.
+pub(super) fn names_a_roll_call(heading: &str) -> bool {
+    let kind = kind_of(heading);
+    kind != Kind::Unknown && (kind != Kind::Proxy || !folded(heading).contains(' '))
+}
+
+pub(super) fn names_attendance(heading: &str) -> bool {
+    kind_of(heading) == Kind::TicksPresent
+}
+
+pub(super) fn names_remote_attendance(heading: &str) -> bool {
+    is_one_of(&folded(heading), REMOTE)
+}
+
+fn is_one_of(text: &str, words: &str) -> bool {
+    words.split(' ').any(|word| word == text)
+}
+
+fn kind_of(heading: &str) -> Kind {
+    let text = folded(heading);
+    if says_absent(heading) {
+        Kind::TicksAbsent
+    } else if has_word(&text, PROXY) || names_remote_attendance(heading) {
+        Kind::Proxy
+    } else if PRESENT.contains(&text.as_str()) {
+        Kind::TicksPresent
+    } else {
+        Kind::Unknown
+    }
+}
+
+fn other_columns<'a>(sheet: &mut Sheet<'_, '_>, plan: &'a Plan, votes: &Layout) -> Result<Vec<OtherColumn<'a>>, ReadError> {
     let mut others = Vec::new();
     let mut has_present = false;
     for (at, heading) in plan.headings.iter().enumerate() {
-        if plan.layout.uses(at) || plan.weight == Some(at) || plan.voters.contains(&at) {
+        if votes.uses(at) || plan.weight == Some(at) || plan.voters.contains(&at) {
             continue;
         }
-        let text = folded(heading);
-        let kind = if says_absent(heading) {
-            Kind::TicksAbsent
-        } else if has_word(&text, PROXY) {
-            Kind::Proxy
-        } else if !has_present && PRESENT.contains(&text.as_str()) {
+        let mut column = OtherColumn { at, heading, kind: kind_of(heading), has_letters: false };
+        if column.kind == Kind::TicksPresent {
+            if has_present {
+                column.kind = Kind::Unknown;
+            } else {
+                examine_register(sheet, plan.head_line, votes, &mut column)?;
+            }
             has_present = true;
-            if has_ticks(sheet, plan, at)? { Kind::TicksPresent } else { Kind::Exceptions }
-        } else {
-            Kind::Unknown
-        };
-        others.push(OtherColumn { at, heading, kind });
+        }
+        others.push(column);
     }
     Ok(others)
 }
 
-/// Whether a column ticks those who were present. Other text serves as a tick only if most voters have some; a lone `Late` does not.
-fn has_ticks(sheet: &mut Sheet<'_, '_>, plan: &Plan, at: usize) -> Result<bool, ReadError> {
+/// Finds out how a column such as `Present` is filled in. Other text serves as a tick only if most voters have some; a lone `Late`
+/// does not.
+fn examine_register(
+    sheet: &mut Sheet<'_, '_>,
+    head_line: u64,
+    votes: &Layout,
+    column: &mut OtherColumn<'_>,
+) -> Result<(), ReadError> {
     let mut has_tick = false;
     let mut voters = 0_u64;
     let mut with_text = 0_u64;
     sheet.rows(&mut |row| {
-        if row.line > plan.head_line && has_vote(row, &plan.layout, false) {
-            let cell = row.cell(at);
-            has_tick = is_ticked(cell) || PRESENT.contains(&folded(cell).as_str());
+        if row.line > head_line && has_vote(row, votes, false) {
+            let cell = row.cell(column.at);
+            has_tick = column.says_present(cell);
+            column.has_letters |= cell.eq_ignore_ascii_case("p");
             voters += 1;
             with_text += u64::from(says_yes(cell));
         }
         Ok(!has_tick)
     })?;
-    Ok(has_tick || with_text > voters / 2)
+    if !has_tick && with_text <= voters / 2 {
+        column.kind = Kind::Exceptions;
+    }
+    Ok(())
+}
+
+impl OtherColumn<'_> {
+    const fn is_register(&self) -> bool {
+        matches!(self.kind, Kind::TicksPresent | Kind::Exceptions)
+    }
+
+    fn says_present(&self, cell: &str) -> bool {
+        is_ticked(cell) || PRESENT.contains(&folded(cell).as_str()) || (self.has_letters && cell.eq_ignore_ascii_case("p"))
+    }
+
+    fn says_absent(&self, cell: &str) -> bool {
+        let is_excuse = self.is_register() && is_one_of(&folded(cell), EXCUSES);
+        says_absent(cell) || is_excuse || (self.has_letters && cell.eq_ignore_ascii_case("a"))
+    }
+}
+
+/// Returns a note on a row without a vote that is kept only because of a text, which could just as well be an excuse.
+fn doubt_on(row: &Row, votes: &Layout, others: &[OtherColumn<'_>]) -> Option<String> {
+    let column = others.iter().find(|column| column.is_register())?;
+    let cell = row.cell(column.at);
+    if !says_yes(cell) || column.says_absent(cell) || column.says_present(cell) || has_vote(row, votes, false) {
+        return None;
+    }
+    Some(format!(
+        "line {}: a row that says `{}` under `{}` and has no vote is counted as a blank ballot; delete such rows if those members \
+         were absent",
+        row.line,
+        clip(cell),
+        clip(column.heading)
+    ))
 }
 
 fn may_choose_absent(layout: &Layout) -> bool {
@@ -124,13 +222,17 @@ fn sign_beside_votes(row: &Row, layout: &Layout, others: &[OtherColumn<'_>]) -> 
     if let Some(column) = ticked {
         return Some(format!("has a tick under `{}` and no vote", clip(column.heading)));
     }
+    // Any other column may be another question, on which a member who was present did not vote.
+    if others.iter().any(|column| column.kind == Kind::TicksPresent && column.says_present(row.cell(column.at))) {
+        return None;
+    }
     for column in others {
         let cell = row.cell(column.at);
-        if says_absent(cell) {
+        if column.says_absent(cell) {
             return Some(format!("says `{}` and has no vote", clip(cell)));
         }
         let says_no = column.kind == Kind::Exceptions && side(cell).is_some() && !is_marked(cell);
-        if says_no || (column.kind == Kind::TicksPresent && !is_marked(cell)) {
+        if says_no || (column.kind == Kind::TicksPresent && is_as_if_empty(cell)) {
             return Some(format!("has neither a vote nor a tick under `{}`", clip(column.heading)));
         }
     }
@@ -148,7 +250,11 @@ fn has_vote(row: &Row, layout: &Layout, has_box_for_absent: bool) -> bool {
 
 /// Whether a cell has a tick, or a text that serves as one: a name, initials, a time.
 fn says_yes(cell: &str) -> bool {
-    is_marked(cell) && mark(cell) != Mark::NoOpinion && !says_absent(cell)
+    !is_as_if_empty(cell) && mark(cell) != Mark::NoOpinion && !says_absent(cell)
+}
+
+fn is_as_if_empty(cell: &str) -> bool {
+    !is_marked(cell) || NOBODY.contains(&folded(cell).as_str())
 }
 
 fn is_ticked(cell: &str) -> bool {

@@ -19,7 +19,7 @@ pub(crate) struct Account {
     unread: Vec<(usize, String)>,
     /// The columns without a heading in which no text has been seen. They lose nothing.
     empty: Vec<usize>,
-    /// The lines with totals or repeated headings.
+    /// The lines with totals, repeated headings or absent members.
     skipped: BTreeSet<u64>,
     remarks: Vec<Note>,
     /// The columns that must not stay unread, each with its refusal.
@@ -92,7 +92,7 @@ impl Account {
         self.empty.retain(|column| is_empty(*column));
     }
 
-    /// Records a row that holds totals or repeats the headings.
+    /// Records a row that is no ballot.
     pub(super) fn skip_row(&mut self, line: u64) {
         self.skipped.insert(line);
     }
@@ -123,7 +123,7 @@ impl Account {
         if !self.skipped.is_empty() {
             let shown: Vec<String> = self.skipped.iter().take(MAX_ITEMS_IN_NOTE).map(u64::to_string).collect();
             let more = if self.skipped.len() > MAX_ITEMS_IN_NOTE { " and more" } else { "" };
-            notes.push(Note(format!("rows with totals or headings are not ballots: line {}{more}", shown.join(", "))));
+            notes.push(Note(format!("rows that are not ballots: line {}{more}", shown.join(", "))));
         }
     }
 }

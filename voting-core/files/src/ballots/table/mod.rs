@@ -5,7 +5,7 @@
 //!                                       (first rows)           (first reading)              (second reading)
 //! ```
 //!
-//! The file is read twice, a table of totals more often, and of its rows only distinct ballots stay in memory.
+//! Checks for totals and absent members read the file a few times more. Of its rows, only distinct ballots stay in memory.
 
 mod absent;
 mod account;

@@ -53,6 +53,11 @@ pub(crate) fn names_a_figure(label: &str) -> bool {
     (has_no_other_word && has_word(&text, FIGURE_WORDS)) || CARRIED.iter().any(|words| text.contains(words))
 }
 
+/// Whether a label is that of votes against all candidates. These are ballots, wherever they stand and however many they are.
+pub(super) fn rejects_everybody(label: &str) -> bool {
+    matches!(folded(label).as_str(), "ron" | "nota" | "none") || Role::of_names([label]) != [Role::Person]
+}
+
 fn is_a_full_name(label: &str) -> bool {
     label.contains(' ') && label.split(' ').all(|word| word.starts_with(char::is_uppercase))
 }

@@ -2,6 +2,7 @@
 
 mod questions;
 mod results;
+mod roll_call;
 mod voters;
 mod weights;
 
@@ -195,6 +196,7 @@ pub(super) fn plan(rows: &[Row], options: &ReadOptions, meanings: &Meanings) -> 
     let has_scale = options.expects_scores() || best == Some(Best::Highest);
     let mut table = Table { head: &head, kinds, column_stats, rows: below, options, has_scale, are_answers, is_weighted };
     table.reconsider_headings();
+    table.reconsider_roll_call();
     table.reconsider_outcomes();
     table.reconsider_points();
     let named_weight = options.weight_column.as_ref().and_then(|name| table.find(name, Setting::WeightColumn).ok());

@@ -10,7 +10,7 @@ use voting_count::MAX_OPTIONS;
 
 use super::account::Account;
 use super::entry::{Entry, MAX_LABELS, MAX_NOTES};
-use super::odd_rows::{OddNames, Runs, is_a_part, names_a_figure};
+use super::odd_rows::{OddNames, Runs, is_a_part, names_a_figure, rejects_everybody};
 use super::people::names_a_person;
 use super::vocabulary::{
     VOTES, describes_the_vote, folded, is_figure_or_answer, is_remainder, is_sum_word, is_summary_label, may_be_a_name, says_absent,
@@ -361,7 +361,9 @@ impl Subtotals {
                 self.left_out.extend((self.left_out.len() <= MAX_NOTES).then(|| left_out(entry.line, label)));
                 return;
             } else if !entry.name.is_empty() && self.unlisted.len() < MAX_LABELS {
-                self.unlisted.push((entry.line, label.to_owned()));
+                if !rejects_everybody(label) {
+                    self.unlisted.push((entry.line, label.to_owned()));
+                }
                 self.unlisted_votes = self.unlisted_votes.saturating_add(entry.votes);
             }
         }

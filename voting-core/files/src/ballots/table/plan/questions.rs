@@ -125,7 +125,7 @@ impl Table<'_> {
     }
 
     /// Whether a column could answer another question, with names or codes. Remarks are rarer than votes, and do not repeat.
-    fn has_other_answers(&self, column: usize) -> bool {
+    pub(super) fn has_other_answers(&self, column: usize) -> bool {
         let cells = || self.rows.iter().map(|row| row.cell(column)).filter(|cell| !cell.is_empty());
         let repeats = || cells().enumerate().any(|(at, cell)| cells().take(at).any(|other| other == cell));
         let are_like_votes = || repeats() || (cells().count() * 2 > self.rows.len() && cells().count() < ROWS_WITH_REPETITION);

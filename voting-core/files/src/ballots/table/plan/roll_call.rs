@@ -1,0 +1,55 @@
+//! Columns that say who took part. Their ticks look like a candidate's, and `Present` would win every count.
+
+use super::super::absent::{names_a_roll_call, names_attendance, names_remote_attendance};
+use super::super::vocabulary::{Heading, folded};
+use super::Table;
+use super::questions::is_question;
+
+impl Table<'_> {
+    /// Sets such columns aside if another holds the answers. Among columns of marks, `Present` may be an option, so it is only doubted.
+    pub(super) fn reconsider_roll_call(&mut self) {
+        let mut roll_call = Vec::new();
+        let mut has_answers = false;
+        let mut has_marks = self.are_answers || self.has_scale;
+        let mut has_words = false;
+        // A column of yes and no may be an option, and so may another that is filled in alike: `Past`, `Present`.
+        let mut may_be_poll = false;
+        for column in self.open_columns() {
+            let stats = self.stats(column);
+            if self.is_roll_call(column) {
+                roll_call.push(column);
+            } else if stats.has_words() {
+                has_marks |= has_words;
+                has_words = true;
+                may_be_poll = self.kinds[column] != Heading::CandidateOfLine && !is_question(self.name(column));
+            } else {
+                has_marks |= stats.has_numbers();
+                has_answers |= self.has_other_answers(column);
+            }
+        }
+        for column in roll_call {
+            let may_be_option = may_be_poll && self.stats(column).has_words();
+            if has_marks && names_attendance(self.name(column)) {
+                self.kinds[column] = Heading::MaybeMetadata;
+            } else if !has_marks && (has_answers || has_words) && !may_be_option {
+                self.kinds[column] = Heading::Metadata;
+            }
+        }
+    }
+
+    fn is_roll_call(&self, column: usize) -> bool {
+        let name = self.name(column);
+        if !names_a_roll_call(name) {
+            return false;
+        }
+        let text = folded(name);
+        let is_listed = self.options.candidates.iter().any(|candidate| folded(candidate) == text);
+        let is_chosen = self.options.contest.as_ref().is_some_and(|contest| text.contains(&folded(contest)));
+        // On its own, `Online` is more likely the option of a poll.
+        let is_option = names_remote_attendance(name) && !self.head.names.iter().any(|other| names_attendance(other));
+        // Names and numbers under `Proxy` may be votes.
+        let stats = self.stats(column);
+        let has_ticks = if names_attendance(name) { stats.most <= 1 } else { stats.texts + stats.digits == 0 };
+        has_ticks && !is_listed && !is_chosen && !is_option
+    }
+}
