@@ -76,6 +76,12 @@ pub(crate) fn warn_of_use(election: &Election, voter: &CardVoter, out: &Output) 
     if used.has_voted {
         out.warn(format!("a ballot has already been cast in their name, and it still counts. If it was not theirs, {remedy}"));
     }
+    if used.has_voted_on_paper {
+        out.warn(
+            "they are marked as having voted on paper, and a new link does not change that. If that ballot should not count, take it \
+             out and remove the mark; an online ballot that it replaced then counts again. See `voting paper unmark --help`",
+        );
+    }
     if used.is_tied_to_device {
         let advice = if used.has_voted { String::new() } else { format!(". If that is not theirs, {remedy}") };
         out.warn(format!("the new link lets them vote only on the device that used the old one{advice}"));

@@ -146,6 +146,47 @@ fn a_buyer_gets_neither_the_sellers_address_nor_their_attendance_unawares() {
 }
 
 #[test]
+fn a_list_without_email_addresses_does_not_leave_a_buyer_the_sellers() {
+    let server = Server::start("");
+    let admin = server.administrator("secretary@example.org");
+    let sellers = "Member no;Name;Email;Postal address\n1;Tim Fox;tim@example.org;Flat 3\n2;Ben Ott;ben@example.org;Flat 4\n";
+    admin.with_stdin(sellers, &["members", "import", "-"]).exits(0);
+    admin.line("meetings create --title Spring").exits(0);
+    admin.line("voters fill Spring --members").exits(0);
+    admin.line("meetings open Spring").exits(0);
+
+    let buyers = "Member no;Name;Postal address\n1;Tom Fox;Flat 9\n2;Ben Ott;Flat 4\n";
+    admin.with_stdin(buyers, &["members", "import", "-", "--yes"]).exits(0);
+    let updated = admin.line("members edit 1 --update-rolls").exits(0);
+    updated.says("their link was replaced").says("tim@example.org, so it was taken off");
+    admin.line("members edit 2 --update-rolls").exits(0);
+    assert!(admin.json(&["members", "card", "2"]).to_string().contains("ben@example.org"));
+}
+
+#[test]
+fn the_office_is_told_what_stays_with_a_number() {
+    let server = Server::start("");
+    let admin = server.administrator("secretary@example.org");
+    let list = "Member no;Name;Email\n1;Ann Lee;ann@example.org\n2;Ben Ott;ben@example.org\n3;Cy Fox;cy@example.org\n";
+    admin.with_stdin(list, &["members", "import", "-"]).exits(0);
+    admin.line("elections create --title Board --open --candidate Ada --candidate Bob --proxies 1 --paper paper-wins").exits(0);
+    admin.line("voters fill Board --members").exits(0);
+    admin.line("elections announce Board").exits(0);
+    admin.line("elections open Board").exits(0);
+    let pass_on = |number, name, email| admin.run(&["members", "edit", number, "--name", name, "--email", email, "--update-rolls"]);
+
+    admin.line("elections proxy Board 3 --holder 2").exits(0);
+    pass_on("2", "Ben Ott Jr", "junior@example.org").exits(3).says("Ben Ott holds proxies");
+    pass_on("3", "Jo Fox", "cy@example.org").exits(0).says("keeps the name Cy Fox");
+    admin.line("paper mark Board --voter 1").exits(0);
+    pass_on("1", "Zoe New", "zoe@example.org").exits(0).says("marked as having voted on paper");
+
+    admin.line("voters edit Board 3 --email jo@example.org").exits(0);
+    admin.line("members remove 3 --yes").exits(0);
+    admin.line("members export 3").exits(0).says("Check that both are this person's");
+}
+
+#[test]
 fn a_number_that_passes_on_in_two_steps_gets_a_new_link() {
     let server = Server::start("");
     let admin = server.administrator("secretary@example.org");

@@ -104,7 +104,7 @@ impl ErasureApi {
     #[oai(path = "/members/export", method = "post", operation_id = "exportMember")]
     async fn export(&self, headers: &HeaderMap, body: Json<MemberLookup>) -> Result<Json<MemberExport>, Problem> {
         self.0.access.require_confirmed_admin(headers).await?;
-        let Dossier { member, listings, left_out, nominations } = self.0.erasures.dossier(&body.member).await?;
+        let Dossier { member, listings, left_out, to_check, nominations } = self.0.erasures.dossier(&body.member).await?;
         let exported_at = self.0.clock.now().to_string();
         let mut rolls = Vec::new();
         let mut struck_from = Vec::new();
@@ -118,7 +118,10 @@ impl ErasureApi {
             rolls.push(entry);
         }
         let left_out = left_out.iter().map(ToString::to_string).collect();
-        Ok(Json(Fields::<MemberExport> { exported_at, member_list: member, rolls, nominations, struck_from, left_out }.build()))
+        let to_check = to_check.iter().map(ToString::to_string).collect();
+        let export =
+            Fields::<MemberExport> { exported_at, member_list: member, rolls, nominations, struck_from, left_out, to_check };
+        Ok(Json(export.build()))
     }
 
     /// Erase one member from the member list

@@ -387,6 +387,8 @@ async fn an_export_shows_nothing_of_the_last_holder_of_a_number() {
     members.erase_full("3").await.unwrap();
     assert_eq!(export("di@example.org").await, (0, 1));
     assert_eq!(export("cy@example.org").await, (1, 1));
+    assert!(members.export_full("cy@example.org").await.unwrap().to_check.is_empty());
+    assert_eq!(members.export_full("3").await.unwrap().to_check, [name_first.id().to_string()]);
 
     correct(&untouched, "3", Some("Di Ng"), Some("di@example.org")).await;
     let newest = house.election(json!({}), &[]).await;

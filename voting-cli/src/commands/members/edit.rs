@@ -9,6 +9,7 @@ use crate::consent::Consent;
 use crate::context::Context;
 use crate::exit::{CliError, Exit, Result};
 use crate::link_advice;
+use crate::lists::quoted;
 use crate::naming::managed;
 use crate::output::{Output, sanitize};
 
@@ -133,39 +134,9 @@ pub(super) async fn edit(args: EditArgs, members: &Members, context: &Context) -
     let mut details = args.details.over(read.clone().into());
     details.number = args.number.or(details.number);
     let mut saved = members.replace(&read, &details).await?;
-    let mut refusal = None;
-    let mut spared = Vec::new();
+    let mut update = RollUpdate::default();
     if args.update_rolls {
-        let mut rolls = std::mem::take(&mut saved.outdated_rolls);
-        let has_new_address = saved.member.email != read.email || saved.member.postal != read.postal;
-        for roll in differing(members, &saved.member).await? {
-            if rolls.iter().any(|other| other.election == roll.election) {
-                continue;
-            }
-            // This roll may have been given an address of its own, so a new one only gets it a warning.
-            if has_new_address {
-                spared.push(roll);
-            } else {
-                rolls.push(roll);
-            }
-        }
-        for roll in rolls {
-            let election = managed(&context.client()?, &roll.election).await?;
-            let before = link_advice::entry(&election, &roll.label).await;
-            // One roll's refusal must not leave the others with a link that should have been replaced.
-            if let Err(error) = members.update_roll(&roll).await {
-                if let Some(earlier) = refusal.replace(error) {
-                    out.warn(earlier.to_string());
-                }
-                saved.outdated_rolls.push(roll);
-                continue;
-            }
-            out.note(format!("The roll of `{}` has the new {} now.", roll.title, what_differs(&roll)));
-            for fact in roll.facts.iter().filter(|fact| fact.fact != "name" && fact.new.is_empty()) {
-                out.note(format!("The member list does not have {}, so it was taken off that roll.", fact.old.replace('\n', ", ")));
-            }
-            link_advice::after_correction(&election, before.as_ref(), out).await;
-        }
+        update = update_rolls(&read, &mut saved, members, context).await?;
     }
     for roll in &saved.outdated_rolls {
         let (title, label) = (&roll.title, &saved.member.label);
@@ -174,7 +145,7 @@ pub(super) async fn edit(args: EditArgs, members: &Members, context: &Context) -
             "the roll of `{title}` still has the old {what}. To update it: voting members edit {label} --update-rolls"
         ));
     }
-    for roll in &spared {
+    for roll in &update.spared {
         let what = what_differs(roll);
         out.warn(format!(
             "the roll of `{}` does not have the member list's {what}, and was left as it is. To update all such rolls: voting members \
@@ -182,12 +153,74 @@ pub(super) async fn edit(args: EditArgs, members: &Members, context: &Context) -
             roll.title, saved.member.label
         ));
     }
-    saved.outdated_rolls.append(&mut spared);
-    if let Some(error) = refusal {
+    saved.outdated_rolls.append(&mut update.spared);
+    if let Some(error) = update.refusal {
         out.note("The member list has the new details.");
         return Err(error.into());
     }
     print(&saved, out)
+}
+
+/// What `--update-rolls` has left undone.
+#[derive(Default)]
+struct RollUpdate {
+    /// The rolls that may have been given an address of their own.
+    spared: Vec<OutdatedRoll>,
+    /// The last refusal. Earlier ones have been printed.
+    refusal: Option<voting_client::Error>,
+}
+
+/// Leaves only the rolls that refused the update in `saved.outdated_rolls`.
+async fn update_rolls(before: &MemberRecord, saved: &mut MemberSaved, members: &Members, context: &Context) -> Result<RollUpdate> {
+    let out = &context.out;
+    let mut update = RollUpdate::default();
+    let mut rolls = std::mem::take(&mut saved.outdated_rolls);
+    let has_new_address = saved.member.email != before.email || saved.member.postal != before.postal;
+    for roll in differing(members, &saved.member).await? {
+        if rolls.iter().any(|other| other.election == roll.election) {
+            continue;
+        }
+        if has_new_address {
+            update.spared.push(roll);
+        } else {
+            rolls.push(roll);
+        }
+    }
+    for roll in rolls {
+        let election = managed(&context.client()?, &roll.election).await?;
+        let entry = link_advice::entry(&election, &roll.label).await;
+        // One roll's refusal must not leave the others with a link that should have been replaced.
+        if let Err(error) = members.update_roll(&roll).await {
+            if let Some(earlier) = update.refusal.replace(error) {
+                out.warn(earlier.to_string());
+            }
+            saved.outdated_rolls.push(roll);
+            continue;
+        }
+        out.note(format!("The roll of `{}` has the new {} now.", roll.title, what_differs(&roll)));
+        for fact in roll.facts.iter().filter(|fact| fact.fact != "name" && fact.new.is_empty()) {
+            out.note(format!("The member list does not have {}, so it was taken off that roll.", fact.old.replace('\n', ", ")));
+        }
+        link_advice::after_correction(&election, entry.as_ref(), out).await;
+    }
+    warn_of_kept_names(members, &saved.member, out).await;
+    Ok(update)
+}
+
+/// A new name alone does not make a roll outdated, but whoever asks for an update expects to see it there.
+async fn warn_of_kept_names(members: &Members, member: &MemberRecord, out: &Output) {
+    let Some(card) = out.checked("whether the rolls have their name", members.card(&member.label).await) else { return };
+    for election in card.elections {
+        let Some(voter) = election.voter else { continue };
+        if voter.name == member.name || member.name.is_empty() || !voter.outdated.is_empty() {
+            continue;
+        }
+        let mut command = format!("voting voters edit {} {} --name {}", election.id, quoted(&voter.label), quoted(&member.name));
+        if voter.email.is_some() && member.email.is_none() {
+            command += "\nIf that is another person, add --email '' so that the link does not stay with the last one";
+        }
+        out.warn(format!("the roll of `{}` keeps the name {}. To change it: {command}", election.title, voter.name));
+    }
 }
 
 fn what_differs(roll: &OutdatedRoll) -> &'static str {

@@ -43,6 +43,12 @@ pub(super) async fn export(args: ExportArgs, members: &Members, out: &Output) ->
              roll: voting voters list {id}"
         ));
     }
+    if !export.to_check.is_empty() {
+        out.warn(
+            "the name or the address under this number was changed, and the member list does not say whose it is now. Check that both \
+             are this person's before you pass the export on",
+        );
+    }
     out.result(&export, || format!("{:#}", serde_json::json!(export)))
 }
 

@@ -17,6 +17,9 @@ complete! {
     pub struct LinkUse {
         /// Whether they have an online ballot of their own, in the election or in a vote of the meeting.
         pub has_voted: bool,
+        /// Whether they are marked as having voted on paper, in the election or in a vote that is open.
+        #[serde(default)]
+        pub has_voted_on_paper: bool,
         /// Whether somebody holds their proxy. They or the office can end it.
         pub has_given_proxy: bool,
         /// Whether they hold proxies. Whoever gets the new link can use those.

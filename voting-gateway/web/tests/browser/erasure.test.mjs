@@ -46,9 +46,12 @@ test('an administrator exports and erases one member, and sets a retention perio
   await member.fill('ann@example.org');
   const [download] = await Promise.all([page.waitForEvent('download'), press('Download their data')]);
   assert.equal(JSON.parse(readFileSync(await download.path(), 'utf8')).rolls[0].title, 'Committee');
-  await page.route('**/members/export', (route) => route.fulfill({ json: { rolls: [], left_out: ['1'] } }), { times: 1 });
+  await page.route('**/members/export', (route) => route.fulfill({ json: { rolls: [], left_out: ['1'], to_check: ['2'] } }), {
+    times: 1,
+  });
   await press('Download their data');
   await shows('One election may list somebody else under this number or address');
+  await shows('The name or the address under this number was changed');
   await press('Erase from the list');
   await confirm('Erase for good');
   await shows('“Committee” keeps the entry under their number or address');

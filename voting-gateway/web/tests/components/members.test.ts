@@ -202,6 +202,7 @@ it('says that a replaced link leaves its ballot standing, and what helps', async
     has_given_proxy: true,
     holds_proxies: true,
     has_attended: true,
+    has_voted_on_paper: true,
     has_voted_as_proxy: false,
     is_tied_to_device: false,
     remedy: 'paper',
@@ -212,6 +213,8 @@ it('says that a replaced link leaves its ballot standing, and what helps', async
   await press('Replace the link', await part());
   await sees('it still counts. If it was not theirs, have them vote on paper.');
   await sees('they can take it back with the new link');
+  await sees('They are marked as having voted on paper');
+  await sees('They have been checked in.');
   await sees('They hold proxies for other members, and anyone with the new link can use them.');
 });
 

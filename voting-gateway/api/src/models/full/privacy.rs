@@ -98,6 +98,10 @@ with_views! {
         #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         added pub left_out: Vec<String>,
+        /// The ids of those elections in `rolls` whose entry may have one person's name and another's address. Omitted if there are none.
+        #[cfg_attr(feature = "openapi", oai(default, skip_serializing_if_is_empty))]
+        #[serde(default, skip_serializing_if = "Vec::is_empty")]
+        added pub to_check: Vec<String>,
     }
 
     /// The outcome of erasing one member from the member list.

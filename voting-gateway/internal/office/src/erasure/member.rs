@@ -24,6 +24,8 @@ pub struct Dossier {
     pub listings: Vec<Listing>,
     /// The elections whose entry under their number may be somebody else's.
     pub left_out: Vec<ElectionId>,
+    /// The elections whose entry is among the listings, but may have one person's name and another's address.
+    pub to_check: Vec<ElectionId>,
     pub nominations: Vec<MemberNomination>,
 }
 
@@ -46,6 +48,10 @@ impl Erasures {
         // A roll may have the number's earlier holder, or a later one.
         let is_left_out = |listing: &mut Listing| described.as_ref().is_none_or(|person| may_show_another(&listing.voter, person));
         let left_out: Vec<ElectionId> = listings.extract_if(.., is_left_out).map(|listing| listing.election.id()).collect();
+        let mut to_check = Vec::new();
+        if described.as_ref().is_some_and(Voter::is_half_changed) {
+            to_check.extend(listings.iter().map(|listing| listing.election.id()));
+        }
         let mut parts = Vec::new();
         for (election, on_roll) in self.entries_in_calls(&labels).await? {
             let on_roll = on_roll.filter(|_| !left_out.contains(&election.id()));
@@ -57,7 +63,7 @@ impl Erasures {
         if member.is_none() && listings.is_empty() && left_out.is_empty() && parts.is_empty() {
             return Err(Problem::new(Code::UnknownMember, "neither the member list nor any roll has this number or address"));
         }
-        Ok(Dossier { member, listings, left_out, nominations: parts })
+        Ok(Dossier { member, listings, left_out, to_check, nominations: parts })
     }
 
     /// Erases a member from the member list and from nominations. Rolls keep their copies, because their elections depend on them.

@@ -10,7 +10,7 @@ use voting_core::state::ElectionState;
 use voting_gateway_base::problem::Problem;
 use voting_gateway_ledger::ledger::members::own_key;
 use voting_gateway_lists::columns::display_address;
-use voting_gateway_lists::similar_names::may_be_corrected;
+use voting_gateway_lists::similar_names::{differ_in_generation, may_be_corrected};
 use voting_gateway_rolls::members::Known;
 use voting_gateway_rolls::roll::{Voter, check_changeable, check_extendable, typed_label};
 
@@ -145,7 +145,9 @@ impl Helpdesk {
         if let Some(member) = member {
             entry.outdated = outdated(&voter, &member.record);
             // A roll from another file may know more than the list does, but a link must not go on to the last holder's inbox.
-            let drops_email = member.list_has_emails && !may_be_corrected(&voter.name, &member.voter.name);
+            let name = &member.voter.name;
+            let has_other_name = !may_be_corrected(&voter.name, name) || differ_in_generation(&voter.name, name);
+            let drops_email = member.list_has_emails && has_other_name;
             entry.outdated.retain(|fact| !fact.new.is_empty() || (drops_email && fact.fact == "email"));
             add_other_name(&mut entry.outdated, &voter, member);
         }

@@ -10,7 +10,6 @@ use voting_core::state::ElectionState;
 use voting_gateway_accounts::accounts::Account;
 use voting_gateway_ledger::ledger::Ledgers;
 use voting_gateway_lists::columns::display_address;
-use voting_gateway_lists::similar_names::may_be_corrected;
 use voting_gateway_mailings::mail::Mail;
 use voting_gateway_rolls::members::{Known, Members};
 use voting_gateway_rolls::roll::{Rolls, Voter};
@@ -89,9 +88,7 @@ pub(super) fn outdated(voter: &Voter, member: &MemberRecord) -> Vec<FactCorrecti
 pub(super) fn add_other_name(facts: &mut Vec<FactCorrection>, voter: &Voter, member: &Known) {
     if voter.is_passing_to(&member.voter) || (!facts.is_empty() && voter.is_stranger_to(&member.voter)) {
         for fact in outdated(voter, &member.record) {
-            // A corrected typo must not cost them an address that the list has no column for.
-            let stays = fact.fact == "email" && !member.list_has_emails && may_be_corrected(&voter.name, &member.voter.name);
-            if !stays && facts.iter().all(|other| other.fact != fact.fact) {
+            if facts.iter().all(|other| other.fact != fact.fact) {
                 facts.push(fact);
             }
         }

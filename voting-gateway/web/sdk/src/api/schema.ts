@@ -9506,6 +9506,8 @@ export interface components {
             has_voted: boolean;
             /** @description Whether a ballot was cast under a proxy that they hold. */
             has_voted_as_proxy: boolean;
+            /** @description Whether they are marked as having voted on paper, in the election or in a vote that is open. */
+            has_voted_on_paper: boolean;
             /** @description Whether they hold proxies. Whoever gets the new link can use those. */
             holds_proxies: boolean;
             /** @description Whether the ledger takes no other key for them. A new link can then vote only on the device that has the present one. */
@@ -11089,6 +11091,8 @@ export interface components {
              * @default []
              */
             struck_from: string[];
+            /** @description The ids of those elections in `rolls` whose entry may have one person's name and another's address. Omitted if there are none. */
+            to_check?: string[];
         };
         /**
          * MemberGroup

@@ -33,6 +33,7 @@ function OneMember(): ReactElement {
     onSuccess: (data) => saveFile(new Blob([JSON.stringify(data, null, 2)], { type: 'application/json' }), 'member-data.json'),
   });
   const leftOut = exporting.data?.left_out?.length ?? 0;
+  const needsCheck = (exporting.data?.to_check?.length ?? 0) > 0;
   const start = (next: 'typing' | 'asking'): boolean => {
     exporting.reset();
     setErased(undefined);
@@ -63,6 +64,7 @@ function OneMember(): ReactElement {
       </div>
       {exporting.error && <AdminProblem error={exporting.error} />}
       {leftOut > 0 && <Notice tone="warning">{t('leftOut', { count: leftOut })}</Notice>}
+      {needsCheck && <Notice tone="warning">{t('toCheck')}</Notice>}
       {erased && (
         <Notice tone="success" title={t('done', { member: erased.member })} urgent>
           <Remains remains={erased.remains} rolls={erased.still_on} copies={erased.former_copies} buckets={erased.buckets} />

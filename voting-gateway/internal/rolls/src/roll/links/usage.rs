@@ -30,6 +30,7 @@ impl Rolls {
 
         let mut used = Fields::<LinkUse> {
             has_voted: !voted_in.is_empty(),
+            has_voted_on_paper: votes.iter().any(|vote| is_marked_while_open(vote, voter)),
             has_given_proxy: attendee.is_some_and(|attendee| attendee.proxy.is_some()),
             holds_proxies: !holds.is_empty(),
             has_attended: attendee
@@ -53,6 +54,10 @@ impl Rolls {
 fn counts_online(vote: &ElectionState, voter: &Pseudonym) -> bool {
     let has_paper_instead = vote.paper().is_some_and(|paper| paper.precedence() == Precedence::PaperWins && paper.is_marked(voter));
     own_ballot(vote, voter).is_some() && !has_paper_instead
+}
+
+fn is_marked_while_open(vote: &ElectionState, voter: &Pseudonym) -> bool {
+    vote.phase() <= Phase::Open && vote.paper().is_some_and(|paper| paper.is_marked(voter))
 }
 
 fn is_cast_by_proxy(vote: &ElectionState, member: &Pseudonym) -> bool {

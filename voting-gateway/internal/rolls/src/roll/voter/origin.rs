@@ -380,7 +380,7 @@ mod tests {
         };
         let moved = (None, Some("other@example.org"), false);
         let new_link = (None, None, true);
-        for name in ["Ben Ott", "Ann Lie"] {
+        for name in ["Ben Ott", "Ann Lie", "Ann Lee Jr."] {
             let renamed = (Some(name), None, false);
             assert!(changes_hands(&[(renamed.0, moved.1, false)]), "{name}");
             assert!(changes_hands(&[renamed, moved]), "{name}");

@@ -11,6 +11,7 @@ export function LinkUse({ voter: { link_use: used } }: { voter: CardVoter }): Re
   return (
     <Notice tone="warning" title={t('title')}>
       {used.has_voted && <p>{t('voted', { remedy })}</p>}
+      {used.has_voted_on_paper && <p>{t('votedOnPaper')}</p>}
       {used.is_tied_to_device && <p>{used.has_voted ? t('tied') : `${t('tied')} ${t('otherDevice', { remedy })}`}</p>}
       {used.has_given_proxy && <p>{t('gaveProxy')}</p>}
       {used.holds_proxies && <p>{t('holdsProxies')}</p>}
