@@ -1,1 +1,0 @@
-import{t}from"./MissingNotice-DhbR7j24.js";import{vn as e}from"./application-DZte1vL_.js";var n=e();function r({missing:e,isReplaced:r,election:i,showsReplaced:a=!1}){return e.filter(t=>a||!t.restore||!r(t)).map(e=>n.jsx(t,{ballot:e,election:i,isReplaced:r(e)},e.receipt.proof))}export{r as default};

@@ -1,1 +1,0 @@
-import{helper_r as r}from"./index-BpR8f7ir.js";import{bn as t}from"./application-DZte1vL_.js";var n=r(t(),1),e=n.createContext(null);function i(){let r=n.useContext(e);return n.useLayoutEffect(()=>(r?.(1),()=>r?.(-1)),[r]),null}export{e as n,i as t};

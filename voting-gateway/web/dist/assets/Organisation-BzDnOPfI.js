@@ -1,1 +1,0 @@
-import{ft as e,rn as r,vn as n}from"./application-DZte1vL_.js";import{t}from"./OrganisationForm--_ZAM8e9.js";var i=n();function a(){let n=r();return i.jsx(e,{title:n(`organisation.title`),lead:n(`organisation.lead`),narrow:!0,children:i.jsx(t,{})})}export{a as default};

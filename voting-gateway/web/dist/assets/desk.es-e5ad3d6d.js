@@ -1,1 +1,0 @@
-export{default}from"./desk.en-e5ad3d6d.js"

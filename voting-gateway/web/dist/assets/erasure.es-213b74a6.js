@@ -1,0 +1,1 @@
+export{default}from"./erasure.en-213b74a6.js"

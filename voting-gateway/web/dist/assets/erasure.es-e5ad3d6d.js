@@ -1,1 +1,0 @@
-export{default}from"./erasure.en-e5ad3d6d.js"

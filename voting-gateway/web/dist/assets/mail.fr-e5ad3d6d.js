@@ -1,1 +1,0 @@
-export{default}from"./mail.en-e5ad3d6d.js"

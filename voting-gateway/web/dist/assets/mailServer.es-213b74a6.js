@@ -1,0 +1,1 @@
+export{default}from"./mailServer.en-213b74a6.js"

@@ -1,0 +1,1 @@
+export{default}from"./members.en-213b74a6.js"

@@ -1,0 +1,1 @@
+export{default}from"./network.en-213b74a6.js"

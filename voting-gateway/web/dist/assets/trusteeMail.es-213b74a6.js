@@ -1,0 +1,1 @@
+export{default}from"./trusteeMail.en-213b74a6.js"

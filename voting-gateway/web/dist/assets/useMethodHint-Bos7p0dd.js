@@ -1,1 +1,0 @@
-import{o as e}from"./settings-Dew9Kt53.js";import{dt as t}from"./ballot-cmPSWaQo.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};

@@ -1,1 +1,0 @@
-import{sn as e}from"./application-DZte1vL_.js";import{d as t}from"./index-BpR8f7ir.js";var n=5e3,r=r=>e({queryKey:[`restores`,r],queryFn:async()=>(await t(r)).restores??[],staleTime:1/0,refetchInterval:({state:e})=>e.error?n:!1}).data??[];export{r as t};

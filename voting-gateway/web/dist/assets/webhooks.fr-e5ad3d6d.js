@@ -1,1 +1,0 @@
-export{default}from"./webhooks.en-e5ad3d6d.js"
