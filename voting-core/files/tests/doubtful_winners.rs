@@ -149,6 +149,7 @@ fn another_column_may_say_who_was_absent() {
         ("Member,Anwesend,Vertretung,Vote|a,x,,Ada|b,x,,Ada|c,x,,Bob|d,,a,", &one_cell, "Ada"),
         ("Member,Earlier,Present,Vote|a,For,yes,Ada|b,For,yes,Ada|c,For,yes,Bob|d,Not voting,yes,", &one_cell, "Ada"),
         ("Member,Attendance,Vote|a,P,Ada|b,P,Ada|c,P,Bob|d,A,", &one_cell, ""),
+        ("Member,Attendance,Vote|a,x,Ada|b,P,Ada|c,P,Bob|d,A,", &one_cell, ""),
         ("Member,Anwesend,Vote|a,A,Ada|b,A,Ada|c,A,Bob|d,A,", &one_cell, "Ada"),
         ("Member,Anwesend,Vote|a,ja,Ada|b,ja,Ada|c,ja,Bob|d,krank,", &one_cell, ""),
         ("Member,Present,Online,Vote|a,x,,Ada|b,x,,Ada|c,,x,Bob|d,,x,", &one_cell, "Ada"),
@@ -163,7 +164,7 @@ fn another_column_may_say_who_was_absent() {
 
 #[test]
 fn a_column_of_attendance_is_not_elected() {
-    for (heading, present) in [("Present", "x"), ("Present", "yes"), ("Anwesend", "1"), ("Attendance", "P"), ("Proxy", "x")] {
+    for (heading, present) in [("Present", "x"), ("Present", "yes"), ("Anwesend", "1"), ("Attendance", "P"), ("Proxy for", "x")] {
         for (first, second) in [("Ada", "Bob"), ("For", "Against")] {
             let text = format!("Name,{heading},Vote|Ann,{present},{first}|Ben,{present},{first}|Cat,{present},{second}|Dan,,");
             assert_eq!(plain("", &text).unwrap().0, first, "{text}");
@@ -183,6 +184,33 @@ fn a_column_of_attendance_is_not_elected() {
         let poll = format!("Name,{first},{second}|Ann,no,yes|Ben,no,yes|Cat,yes,yes");
         assert_eq!(outcome(approval(), &poll, &ReadOptions::default()).unwrap().0, second);
     }
+}
+
+#[test]
+fn no_other_column_of_ticks_is_elected_in_place_of_the_answers() {
+    let approval = || FileCounter::new(Rules::of(voting_count::CountMethodId::Approval), read_rules(""));
+    let asking = |question: &str| ReadOptions { contest: Some(question.to_owned()), ..ReadOptions::default() };
+    for (side, cells) in [("Paid", "x"), ("Present,Paid", "x,x"), ("Paid,Newsletter", "x,x"), ("Present,Paid", "yes,1")] {
+        for question in ["Vote", "Chair"] {
+            // Beside two columns of ticks, `Chair` looks just like `Section`.
+            if side.ends_with("Newsletter") && question == "Chair" {
+                continue;
+            }
+            let text = format!("Name,{side},{question}|Ann,{cells},Ada|Ben,{cells},Ada|Cat,{cells},Bob");
+            assert_has(&plain("", &text).unwrap_err(), "`Paid`");
+            assert_eq!(outcome(counter(""), &text, &asking(question)).unwrap().0, "Ada", "{text}");
+            if question == "Vote" {
+                assert_eq!(outcome(counter(""), &text, &listing(&["Ada", "Bob"])).unwrap().0, "Ada", "{text}");
+            }
+        }
+    }
+    for heading in ["Proxy", "Online", "By proxy"] {
+        let text = format!("Name,Present,{heading},Ada,Bob|Ann,x,,x,|Ben,,x,x,|Cat,,x,,x|Dan,,x,,");
+        assert_has(&outcome(approval(), &text, &ReadOptions::default()).unwrap_err(), heading);
+        assert_eq!(outcome(approval(), &text, &listing(&["Ada", "Bob"])).unwrap().0, "Ada");
+    }
+    assert_has(&plain("", "Name,Attending,Diet|Ann,yes,vegan|Ben,yes,vegan|Cat,no,|Dan,no,|Eve,no,").unwrap_err(), "`Attending`");
+    assert_eq!(plain("", "Name,Party,Section,Ada,Bob|Ann,Red,North,x,|Ben,Red,North,x,|Cat,Blue,South,,x").unwrap().0, "Ada");
 }
 
 #[test]

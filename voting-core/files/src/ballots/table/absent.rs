@@ -14,6 +14,8 @@ use crate::blt::clip;
 const PRESENT: [&str; 7] = ["present", "attended", "attending", "attendance", "anwesend", "présent", "presente"];
 /// Words in the heading of a column that says who voted for an absent member.
 const PROXY: &str = "proxy proxies represented vollmacht vertreten vertretung bevollmächtigter pouvoir procuration mandataire";
+/// The other words of such a heading. With any further one, as in `Allow proxy voting`, it may be a question.
+const FILLERS: &str = "by for given held holder form vote per durch par";
 /// The headings of a column in which those who took part from afar are ticked.
 const REMOTE: &str = "online remote zoom virtual";
 /// Why somebody stayed away, as a register says it.
@@ -80,13 +82,14 @@ pub(super) fn skip(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions
     Ok(())
 }
 
-/// Ticks under `Present` look like a candidate's. Once the user has listed the candidates, they are known to be none.
+/// Ticks under `Present` look like a candidate's. They are none if the user's list or the rest of the table says so.
 fn columns_of_votes(plan: &Plan, options: &ReadOptions, account: &Account) -> Layout {
     let mut layout = plan.layout.clone();
-    if let Layout::Candidates(columns) = &mut layout
-        && !options.candidates.is_empty()
-    {
-        columns.retain(|column| account.is_listed(&column.name) || kind_of(&column.name) == Kind::Unknown);
+    if let Layout::Candidates(columns) = &mut layout {
+        columns.retain(|column| {
+            let stands = if options.candidates.is_empty() { !column.is_doubtful } else { account.is_listed(&column.name) };
+            stands || kind_of(&column.name) == Kind::Unknown
+        });
     }
     layout
 }
@@ -94,7 +97,9 @@ fn columns_of_votes(plan: &Plan, options: &ReadOptions, account: &Account) -> La
 /// Whether a heading says nothing but who took part, as `Present`, `Absent` and `Proxy` do.
 pub(super) fn names_a_roll_call(heading: &str) -> bool {
     let kind = kind_of(heading);
-    kind != Kind::Unknown && (kind != Kind::Proxy || !folded(heading).contains(' '))
+    let has_no_other_word =
+        folded(heading).split(' ').all(|word| [PROXY, REMOTE, FILLERS].iter().any(|words| has_word(word, words)));
+    kind != Kind::Unknown && (kind != Kind::Proxy || has_no_other_word)
 }
 
 pub(super) fn names_attendance(heading: &str) -> bool {
@@ -157,12 +162,12 @@ fn examine_register(
     sheet.rows(&mut |row| {
         if row.line > head_line && has_vote(row, votes, false) {
             let cell = row.cell(column.at);
-            has_tick = column.says_present(cell);
+            has_tick |= column.says_present(cell);
             column.has_letters |= cell.eq_ignore_ascii_case("p");
             voters += 1;
             with_text += u64::from(says_yes(cell));
         }
-        Ok(!has_tick)
+        Ok(true)
     })?;
     if !has_tick && with_text <= voters / 2 {
         column.kind = Kind::Exceptions;

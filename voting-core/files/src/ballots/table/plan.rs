@@ -364,9 +364,13 @@ impl Table<'_> {
             self.check_one_column_of_names()?;
             return Ok(Layout::Ranks(vec![column]));
         }
+        if let Some(column) = self.column_of_choice() {
+            return Ok(Layout::OneCell(column));
+        }
         if let Some(columns) = self.candidates()? {
             self.check_not_totals()?;
             self.check_not_judges(&columns)?;
+            self.check_no_votes_elsewhere(&columns)?;
             return Ok(Layout::Candidates(columns));
         }
         self.answers()

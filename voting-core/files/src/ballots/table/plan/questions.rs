@@ -4,8 +4,9 @@
 //! several questions, of which the user must choose one.
 
 use super::super::super::answers::{Side, are_opposites, side};
+use super::super::people::names_a_list;
 use super::super::vocabulary::{Heading, folded, in_brackets};
-use super::{Layout, Row, Table};
+use super::{Column, Layout, Row, Table};
 use crate::ballots::words::non_vote;
 use crate::ballots::{Advice, ReadError, Reason, Setting, listed};
 use crate::blt::clip;
@@ -105,6 +106,45 @@ impl Table<'_> {
             [only] => Ok(Some(Layout::OneCell(*only))),
             _ => self.choose(&questions).map(Some),
         }
+    }
+
+    /// Returns the one column of answers that the user's question or candidates point to.
+    pub(super) fn column_of_choice(&self) -> Option<usize> {
+        if self.has_columns_for_named_candidates() {
+            return None;
+        }
+        let mut found = Vec::new();
+        if let Some(contest) = &self.options.contest {
+            let has_answers = |column: usize| self.stats(column).has_texts() || self.stats(column).has_words();
+            found.extend(self.open_columns().filter(|at| has_answers(*at) && folded(self.name(*at)) == folded(contest)));
+        } else if !self.options.candidates.is_empty() && self.open_columns().any(|column| self.stats(column).has_numbers()) {
+            found.extend(self.columns_of_choices());
+        }
+        if let [only] = found[..] { Some(only) } else { None }
+    }
+
+    /// The columns under a heading such as `Vote`. One such as `Party` more often describes the voter.
+    fn columns_of_choices(&self) -> impl Iterator<Item = usize> + '_ {
+        self.named_columns().filter(|column| !names_a_list(self.name(*column)))
+    }
+
+    /// Refuses to elect the column `Paid` of `Name,Paid,Vote`. A lone column of marks would win beside any answers.
+    pub(super) fn check_no_votes_elsewhere(&self, columns: &[Column]) -> Result<(), ReadError> {
+        let standing: Vec<&Column> = columns.iter().filter(|column| !column.is_doubtful).collect();
+        let mut elsewhere = self.columns_of_choices().next();
+        if standing.len() == 1 {
+            elsewhere = elsewhere.or_else(|| self.open_columns().find(|column| self.has_other_answers(*column)));
+        }
+        let (Some(answers), Some(first)) = (elsewhere, standing.first()) else { return Ok(()) };
+        if self.has_columns_for_named_candidates() {
+            return Ok(());
+        }
+        let what = format!(
+            "the votes could be the marks under `{}`, or the answers under `{}`",
+            clip(&first.name),
+            clip(self.name(answers))
+        );
+        Err(ReadError::ambiguous(Setting::RankColumns, what, Advice::NameColumns(self.head.names.clone())).at(self.head.line))
     }
 
     /// The columns whose headings do not rule out votes.

@@ -63,7 +63,7 @@ impl Table<'_> {
     }
 
     /// The columns of words under a heading such as `Candidate`, `Party` or `Answer`.
-    fn named_columns(&self) -> impl Iterator<Item = usize> + '_ {
+    pub(super) fn named_columns(&self) -> impl Iterator<Item = usize> + '_ {
         self.columns_of(&Heading::CandidateOfLine)
             .filter(|column| self.stats(*column).has_texts() || self.stats(*column).has_words())
     }

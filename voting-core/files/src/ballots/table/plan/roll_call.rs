@@ -1,19 +1,16 @@
 //! Columns that say who took part. Their ticks look like a candidate's, and `Present` would win every count.
 
 use super::super::absent::{names_a_roll_call, names_attendance, names_remote_attendance};
-use super::super::vocabulary::{Heading, folded};
+use super::super::vocabulary::{Heading, folded, says_absent};
 use super::Table;
-use super::questions::is_question;
 
 impl Table<'_> {
-    /// Sets such columns aside if another holds the answers. Among columns of marks, `Present` may be an option, so it is only doubted.
+    /// Sets such columns aside if another holds the answers. Among columns of marks they may be options, and are only doubted.
     pub(super) fn reconsider_roll_call(&mut self) {
         let mut roll_call = Vec::new();
         let mut has_answers = false;
         let mut has_marks = self.are_answers || self.has_scale;
         let mut has_words = false;
-        // A column of yes and no may be an option, and so may another that is filled in alike: `Past`, `Present`.
-        let mut may_be_poll = false;
         for column in self.open_columns() {
             let stats = self.stats(column);
             if self.is_roll_call(column) {
@@ -21,15 +18,17 @@ impl Table<'_> {
             } else if stats.has_words() {
                 has_marks |= has_words;
                 has_words = true;
-                may_be_poll = self.kinds[column] != Heading::CandidateOfLine && !is_question(self.name(column));
             } else {
                 has_marks |= stats.has_numbers();
                 has_answers |= self.has_other_answers(column);
             }
         }
+        let has_column_of_votes = self.named_columns().next().is_some();
         for column in roll_call {
-            let may_be_option = may_be_poll && self.stats(column).has_words();
-            if has_marks && names_attendance(self.name(column)) {
+            // Yes and no may answer a question of their own, such as `Attending`, or approve an option, such as `Present`.
+            let may_be_option = self.stats(column).has_words() && !has_column_of_votes;
+            // The count has its own doubt about `Absent`.
+            if has_marks && !says_absent(self.name(column)) {
                 self.kinds[column] = Heading::MaybeMetadata;
             } else if !has_marks && (has_answers || has_words) && !may_be_option {
                 self.kinds[column] = Heading::Metadata;
