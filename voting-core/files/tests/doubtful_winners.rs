@@ -150,6 +150,7 @@ fn another_column_may_say_who_was_absent() {
         ("Member,Earlier,Present,Vote|a,For,yes,Ada|b,For,yes,Ada|c,For,yes,Bob|d,Not voting,yes,", &one_cell, "Ada"),
         ("Member,Attendance,Vote|a,P,Ada|b,P,Ada|c,P,Bob|d,A,", &one_cell, ""),
         ("Member,Attendance,Vote|a,x,Ada|b,P,Ada|c,P,Bob|d,A,", &one_cell, ""),
+        ("Member,In person,By proxy,Vote|a,x,,Ada|b,x,,Ada|c,,x,Bob|d,,,", &one_cell, ""),
         ("Member,Anwesend,Vote|a,A,Ada|b,A,Ada|c,A,Bob|d,A,", &one_cell, "Ada"),
         ("Member,Anwesend,Vote|a,ja,Ada|b,ja,Ada|c,ja,Bob|d,krank,", &one_cell, ""),
         ("Member,Present,Online,Vote|a,x,,Ada|b,x,,Ada|c,,x,Bob|d,,x,", &one_cell, "Ada"),
@@ -190,18 +191,34 @@ fn a_column_of_attendance_is_not_elected() {
 fn no_other_column_of_ticks_is_elected_in_place_of_the_answers() {
     let approval = || FileCounter::new(Rules::of(voting_count::CountMethodId::Approval), read_rules(""));
     let asking = |question: &str| ReadOptions { contest: Some(question.to_owned()), ..ReadOptions::default() };
-    for (side, cells) in [("Paid", "x"), ("Present,Paid", "x,x"), ("Paid,Newsletter", "x,x"), ("Present,Paid", "yes,1")] {
+    for (side, cells) in [("Key", "x"), ("Present,Key", "x,x"), ("Key,Newsletter", "x,x"), ("Present,Key", "yes,1")] {
         for question in ["Vote", "Chair"] {
             // Beside two columns of ticks, `Chair` looks just like `Section`.
             if side.ends_with("Newsletter") && question == "Chair" {
                 continue;
             }
             let text = format!("Name,{side},{question}|Ann,{cells},Ada|Ben,{cells},Ada|Cat,{cells},Bob");
-            assert_has(&plain("", &text).unwrap_err(), "`Paid`");
+            assert_has(&plain("", &text).unwrap_err(), "`Key`");
             assert_eq!(outcome(counter(""), &text, &asking(question)).unwrap().0, "Ada", "{text}");
             if question == "Vote" {
                 assert_eq!(outcome(counter(""), &text, &listing(&["Ada", "Bob"])).unwrap().0, "Ada", "{text}");
             }
+        }
+    }
+    assert_has(&plain("", "Name,Key,Budget|Ann,x,yes|Ben,x,yes|Cat,x,no").unwrap_err(), "`Budget`");
+    assert_has(&plain("", "Name,Present,Shares,Vote|Ann,x,10,Ada|Ben,x,10,Ada|Cat,x,50,Bob").unwrap_err(), "`Vote`");
+    assert_eq!(plain("", "Name,Paid,Vote|Ann,x,Ada|Ben,x,Ada|Cat,x,Bob").unwrap().0, "Ada");
+    assert_has(
+        &outcome(approval(), "Name,Paid,Ada,Bob|Ann,x,x,|Ben,x,x,|Cat,x,,x", &ReadOptions::default()).unwrap_err(),
+        "`Paid`",
+    );
+    assert_eq!(plain("", "Name,Paid,Signed,Chair|Ann,x,x,Ada|Ben,x,x,Bob|Cat,,x,Bob").unwrap().0, "Bob");
+    let scores = "Name,Attended,Ada,Bob|Ann,Yes,3,5|Ben,Yes,4,4|Cat,No,,";
+    assert_eq!(plain("method = 'score'", scores).unwrap().0, "Bob");
+    for heading in ["Candidate", "Option", "Answer"] {
+        let totals = format!("{heading},Hall,Postal|Ada,10,5|Bob,8,12");
+        for options in [listing(&["Ada", "Bob"]), asking(heading)] {
+            assert!(outcome(counter(""), &totals, &options).is_err(), "a row of totals is not one vote: {totals}");
         }
     }
     for heading in ["Proxy", "Online", "By proxy"] {

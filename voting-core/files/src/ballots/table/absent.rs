@@ -130,11 +130,16 @@ fn kind_of(heading: &str) -> Kind {
 fn other_columns<'a>(sheet: &mut Sheet<'_, '_>, plan: &'a Plan, votes: &Layout) -> Result<Vec<OtherColumn<'a>>, ReadError> {
     let mut others = Vec::new();
     let mut has_present = false;
+    let has_proxies = plan.headings.iter().any(|heading| has_word(&folded(heading), PROXY));
     for (at, heading) in plan.headings.iter().enumerate() {
         if votes.uses(at) || plan.weight == Some(at) || plan.voters.contains(&at) {
             continue;
         }
         let mut column = OtherColumn { at, heading, kind: kind_of(heading), has_letters: false };
+        // On its own, `In person` may be the option of a poll.
+        if has_proxies && folded(heading) == "in person" {
+            column.kind = Kind::TicksPresent;
+        }
         if column.kind == Kind::TicksPresent {
             if has_present {
                 column.kind = Kind::Unknown;

@@ -365,6 +365,7 @@ impl Table<'_> {
             return Ok(Layout::Ranks(vec![column]));
         }
         if let Some(column) = self.column_of_choice() {
+            self.check_not_totals()?;
             return Ok(Layout::OneCell(column));
         }
         if let Some(columns) = self.candidates()? {

@@ -110,7 +110,8 @@ impl Table<'_> {
 
     /// Returns the one column of answers that the user's question or candidates point to.
     pub(super) fn column_of_choice(&self) -> Option<usize> {
-        if self.has_columns_for_named_candidates() {
+        // Beside larger numbers, a row may be a total rather than a ballot.
+        if self.has_columns_for_named_candidates() || self.open_columns().any(|column| self.stats(column).most > 1) {
             return None;
         }
         let mut found = Vec::new();
@@ -128,14 +129,15 @@ impl Table<'_> {
         self.named_columns().filter(|column| !names_a_list(self.name(*column)))
     }
 
-    /// Refuses to elect the column `Paid` of `Name,Paid,Vote`. A lone column of marks would win beside any answers.
+    /// Refuses to elect the column `Newsletter` of `Name,Newsletter,Vote`. A lone column of marks would win beside any answers.
     pub(super) fn check_no_votes_elsewhere(&self, columns: &[Column]) -> Result<(), ReadError> {
         let standing: Vec<&Column> = columns.iter().filter(|column| !column.is_doubtful).collect();
         let mut elsewhere = self.columns_of_choices().next();
-        if standing.len() == 1 {
-            elsewhere = elsewhere.or_else(|| self.open_columns().find(|column| self.has_other_answers(*column)));
+        if let [only] = standing[..] {
+            let has_answers = |column: usize| self.has_other_answers(column) || self.stats(column).has_words();
+            elsewhere = elsewhere.or_else(|| self.open_columns().find(|column| *column != only.at && has_answers(*column)));
         }
-        let (Some(answers), Some(first)) = (elsewhere, standing.first()) else { return Ok(()) };
+        let (Some(answers), Some(first)) = (elsewhere, standing.first().copied().or(columns.first())) else { return Ok(()) };
         if self.has_columns_for_named_candidates() {
             return Ok(());
         }

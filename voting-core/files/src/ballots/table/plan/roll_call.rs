@@ -4,6 +4,9 @@ use super::super::absent::{names_a_roll_call, names_attendance, names_remote_att
 use super::super::vocabulary::{Heading, folded, says_absent};
 use super::Table;
 
+/// Other things that are ticked off at the door.
+const CHECKS: [&str; 8] = ["paid", "dues paid", "signed", "eligible", "voted", "checked in", "bezahlt", "stimmberechtigt"];
+
 impl Table<'_> {
     /// Sets such columns aside if another holds the answers. Among columns of marks they may be options, and are only doubted.
     pub(super) fn reconsider_roll_call(&mut self) {
@@ -24,11 +27,14 @@ impl Table<'_> {
             }
         }
         let has_column_of_votes = self.named_columns().next().is_some();
+        let has_ranks_or_scores = self.open_columns().filter(|column| self.stats(*column).most > 1).count() > 1;
         for column in roll_call {
             // Yes and no may answer a question of their own, such as `Attending`, or approve an option, such as `Present`.
             let may_be_option = self.stats(column).has_words() && !has_column_of_votes;
-            // The count has its own doubt about `Absent`.
-            if has_marks && !says_absent(self.name(column)) {
+            if has_ranks_or_scores && self.stats(column).digits == 0 && self.stats(column).numbers > 0 {
+                self.kinds[column] = Heading::Metadata;
+            } else if has_marks && !says_absent(self.name(column)) {
+                // The count has its own doubt about `Absent`.
                 self.kinds[column] = Heading::MaybeMetadata;
             } else if !has_marks && (has_answers || has_words) && !may_be_option {
                 self.kinds[column] = Heading::Metadata;
@@ -38,10 +44,10 @@ impl Table<'_> {
 
     fn is_roll_call(&self, column: usize) -> bool {
         let name = self.name(column);
-        if !names_a_roll_call(name) {
+        let text = folded(name);
+        if !names_a_roll_call(name) && !CHECKS.contains(&text.as_str()) {
             return false;
         }
-        let text = folded(name);
         let is_listed = self.options.candidates.iter().any(|candidate| folded(candidate) == text);
         let is_chosen = self.options.contest.as_ref().is_some_and(|contest| text.contains(&folded(contest)));
         // On its own, `Online` is more likely the option of a poll.
