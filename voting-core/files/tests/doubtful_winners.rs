@@ -157,7 +157,7 @@ fn another_column_may_say_who_was_absent() {
         ("Member,Present,Representative,Vote|a,yes,Jo,Ada|b,yes,Al,Ada|c,yes,Mo,Bob|d,no,Ed,", &one_cell, ""),
         ("Member,Present,Status,Vote|a,x,,Ada|b,x,,Ada|c,x,,Bob|d,E,Excused,", &one_cell, ""),
         ("Member,Present,Proxy,Ada,Bob|a,x,,x,|b,x,,x,|c,x,,,x|d,,x,,", &listed, "Ada"),
-        ("Member,Present,Ada,Bob,Cyd|a,x,x,,|b,x,x,,|c,x,,x,|d,,,,x", &listed, "Ada"),
+        ("Member,Present,Ada,Bob,Cyd|a,x,x,,|b,x,x,,|c,x,,x,|d,x,,,x", &listed, "Ada"),
     ] {
         assert_eq!(outcome(quorate(), text, options).unwrap().0, winner, "{text}");
     }

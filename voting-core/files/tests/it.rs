@@ -21,6 +21,7 @@ mod rule_examples;
 mod rules_files;
 mod shares;
 mod sheets;
+mod side_columns;
 mod single_ballots;
 mod support;
 mod syntax;

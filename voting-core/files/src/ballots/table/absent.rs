@@ -82,14 +82,11 @@ pub(super) fn skip(sheet: &mut Sheet<'_, '_>, plan: &Plan, options: &ReadOptions
     Ok(())
 }
 
-/// Ticks under `Present` look like a candidate's. They are none if the user's list or the rest of the table says so.
+/// Marks under `Present` or `Paid` look like a candidate's. They are no votes if the user's list or the rest of the table says so.
 fn columns_of_votes(plan: &Plan, options: &ReadOptions, account: &Account) -> Layout {
     let mut layout = plan.layout.clone();
     if let Layout::Candidates(columns) = &mut layout {
-        columns.retain(|column| {
-            let stands = if options.candidates.is_empty() { !column.is_doubtful } else { account.is_listed(&column.name) };
-            stands || kind_of(&column.name) == Kind::Unknown
-        });
+        columns.retain(|column| if options.candidates.is_empty() { !column.is_doubtful } else { account.is_listed(&column.name) });
     }
     layout
 }

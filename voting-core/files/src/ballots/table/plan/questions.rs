@@ -133,9 +133,10 @@ impl Table<'_> {
     pub(super) fn check_no_votes_elsewhere(&self, columns: &[Column]) -> Result<(), ReadError> {
         let standing: Vec<&Column> = columns.iter().filter(|column| !column.is_doubtful).collect();
         let mut elsewhere = self.columns_of_choices().next();
-        if let [only] = standing[..] {
+        if standing.len() <= 1 {
             let has_answers = |column: usize| self.has_other_answers(column) || self.stats(column).has_words();
-            elsewhere = elsewhere.or_else(|| self.open_columns().find(|column| *column != only.at && has_answers(*column)));
+            let stands = |column: usize| standing.iter().any(|one| one.at == column);
+            elsewhere = elsewhere.or_else(|| self.open_columns().find(|column| !stands(*column) && has_answers(*column)));
         }
         let (Some(answers), Some(first)) = (elsewhere, standing.first().copied().or(columns.first())) else { return Ok(()) };
         if self.has_columns_for_named_candidates() {
