@@ -200,9 +200,6 @@ fn no_other_column_of_ticks_is_elected_in_place_of_the_answers() {
             let text = format!("Name,{side},{question}|Ann,{cells},Ada|Ben,{cells},Ada|Cat,{cells},Bob");
             assert_has(&plain("", &text).unwrap_err(), "`Key`");
             assert_eq!(outcome(counter(""), &text, &asking(question)).unwrap().0, "Ada", "{text}");
-            if question == "Vote" {
-                assert_eq!(outcome(counter(""), &text, &listing(&["Ada", "Bob"])).unwrap().0, "Ada", "{text}");
-            }
         }
     }
     assert_has(&plain("", "Name,Key,Budget|Ann,x,yes|Ben,x,yes|Cat,x,no").unwrap_err(), "`Budget`");
@@ -220,6 +217,14 @@ fn no_other_column_of_ticks_is_elected_in_place_of_the_answers() {
         for options in [listing(&["Ada", "Bob"]), asking(heading)] {
             assert!(outcome(counter(""), &totals, &options).is_err(), "a row of totals is not one vote: {totals}");
         }
+    }
+    assert_has(&plain("", "Name,Proxy vote,Vote|a,,For|b,Against,|c,Against,|d,,For|e,Against,").unwrap_err(), "`Proxy vote`");
+    for text in [
+        "Option,Ann,Ben,Cat|Ada,x,x,x|Bob,x,,",
+        "Ballot,Candidate,Mark|1,Ada,|1,Bob,x|2,Ada,|2,Bob,x|3,Ada,x|3,Bob,",
+        "Name,Vote,Valid|a,Ada,0|b,Ada,0|c,Bob,1",
+    ] {
+        assert!(outcome(approval(), text, &listing(&["Ada", "Bob"])).is_err(), "the marks matter: {text}");
     }
     for heading in ["Proxy", "Online", "By proxy"] {
         let text = format!("Name,Present,{heading},Ada,Bob|Ann,x,,x,|Ben,,x,x,|Cat,,x,,x|Dan,,x,,");

@@ -108,31 +108,23 @@ impl Table<'_> {
         }
     }
 
-    /// Returns the one column of answers that the user's question or candidates point to.
+    /// Returns the column of answers whose heading the user gave as the question.
     pub(super) fn column_of_choice(&self) -> Option<usize> {
+        let contest = folded(self.options.contest.as_deref()?);
         // Beside larger numbers, a row may be a total rather than a ballot.
         if self.has_columns_for_named_candidates() || self.open_columns().any(|column| self.stats(column).most > 1) {
             return None;
         }
-        let mut found = Vec::new();
-        if let Some(contest) = &self.options.contest {
-            let has_answers = |column: usize| self.stats(column).has_texts() || self.stats(column).has_words();
-            found.extend(self.open_columns().filter(|at| has_answers(*at) && folded(self.name(*at)) == folded(contest)));
-        } else if !self.options.candidates.is_empty() && self.open_columns().any(|column| self.stats(column).has_numbers()) {
-            found.extend(self.columns_of_choices());
-        }
-        if let [only] = found[..] { Some(only) } else { None }
-    }
-
-    /// The columns under a heading such as `Vote`. One such as `Party` more often describes the voter.
-    fn columns_of_choices(&self) -> impl Iterator<Item = usize> + '_ {
-        self.named_columns().filter(|column| !names_a_list(self.name(*column)))
+        let has_answers = |column: usize| self.stats(column).has_texts() || self.stats(column).has_words();
+        let mut found = self.open_columns().filter(|column| has_answers(*column) && folded(self.name(*column)) == contest);
+        found.next().filter(|_| found.next().is_none())
     }
 
     /// Refuses to elect the column `Newsletter` of `Name,Newsletter,Vote`. A lone column of marks would win beside any answers.
     pub(super) fn check_no_votes_elsewhere(&self, columns: &[Column]) -> Result<(), ReadError> {
         let standing: Vec<&Column> = columns.iter().filter(|column| !column.is_doubtful).collect();
-        let mut elsewhere = self.columns_of_choices().next();
+        // A column such as `Party` more often describes the voter.
+        let mut elsewhere = self.named_columns().find(|column| !names_a_list(self.name(*column)));
         if standing.len() <= 1 {
             let has_answers = |column: usize| self.has_other_answers(column) || self.stats(column).has_words();
             let stands = |column: usize| standing.iter().any(|one| one.at == column);

@@ -30,7 +30,9 @@ impl Table<'_> {
         let has_ranks_or_scores = self.open_columns().filter(|column| self.stats(*column).most > 1).count() > 1;
         for column in roll_call {
             // Yes and no may answer a question of their own, such as `Attending`, or approve an option, such as `Present`.
-            let may_be_option = self.stats(column).has_words() && !has_column_of_votes;
+            // Under `Proxy`, they may be the votes themselves.
+            let is_register = has_column_of_votes && names_attendance(self.name(column));
+            let may_be_option = self.stats(column).has_words() && !is_register;
             if has_ranks_or_scores && self.stats(column).digits == 0 && self.stats(column).numbers > 0 {
                 self.kinds[column] = Heading::Metadata;
             } else if has_marks && !says_absent(self.name(column)) {
