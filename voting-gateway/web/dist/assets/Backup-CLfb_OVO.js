@@ -1,1 +1,0 @@
-import{ft as e,rn as r,vn as n}from"./application-Ca2vKJnr.js";import"./index-BYfHVeQT.js";/* empty css              */import{t}from"./BackupSetup-B3st5SoW.js";var i=n();function a(){let n=r();return i.jsx(e,{title:n(`start.steps.backup.name`),lead:n(`start.steps.backup.lead`),children:i.jsx(t,{})})}export{a as default};

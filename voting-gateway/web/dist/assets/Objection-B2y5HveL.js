@@ -1,1 +1,0 @@
-import{helper_r as r}from"./index-BYfHVeQT.js";import{bn as t}from"./application-Ca2vKJnr.js";var n=r(t(),1),e=n.createContext(null);function i(){let r=n.useContext(e);return n.useLayoutEffect(()=>(r?.(1),()=>r?.(-1)),[r]),null}export{e as n,i as t};

@@ -1,1 +1,0 @@
-import{o as e}from"./settings-CR5AARsn.js";import{dt as t}from"./ballot-BWBPM5c_.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};
