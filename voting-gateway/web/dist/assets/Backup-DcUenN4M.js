@@ -1,0 +1,1 @@
+import{ft as e,rn as r,vn as n}from"./application-Y02wgEYf.js";import"./index-XwQKHdw6.js";/* empty css              */import{t}from"./BackupSetup-DKd6xGd-.js";var i=n();function a(){let n=r();return i.jsx(e,{title:n(`start.steps.backup.name`),lead:n(`start.steps.backup.lead`),children:i.jsx(t,{})})}export{a as default};

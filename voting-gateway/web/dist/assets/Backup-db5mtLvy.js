@@ -1,1 +1,0 @@
-import{ft as e,rn as r,vn as n}from"./application-BFDd3Wh0.js";import"./index-BtDrHdpz.js";/* empty css              */import{t}from"./BackupSetup-CzU-qnrU.js";var i=n();function a(){let n=r();return i.jsx(e,{title:n(`start.steps.backup.name`),lead:n(`start.steps.backup.lead`),children:i.jsx(t,{})})}export{a as default};

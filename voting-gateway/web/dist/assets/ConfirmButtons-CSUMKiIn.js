@@ -1,0 +1,1 @@
+import{Kt as e,vn as t}from"./application-Y02wgEYf.js";var n=t();function r({confirm:t,back:r,mutation:i,onBack:a}){return n.jsxs(n.Fragment,{children:[n.jsx(e,{variant:`primary`,busy:i.isPending,onClick:()=>i.mutate(),children:t}),n.jsx(e,{onClick:a,children:r})]})}export{r as t};

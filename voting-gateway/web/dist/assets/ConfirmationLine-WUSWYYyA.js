@@ -1,0 +1,1 @@
+import{rn as e,vn as t}from"./application-Y02wgEYf.js";var n=t();function r({name:t}){let r=e(`sealed`);return n.jsx(`p`,{className:`stub-verified small`,children:r(`confirmed`,{name:t})})}export{r as default};

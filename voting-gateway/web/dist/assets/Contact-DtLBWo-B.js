@@ -1,1 +1,0 @@
-import{rn as e,vn as t}from"./application-BFDd3Wh0.js";var n=t();function r({name:t}){let r=e(`signIn`),i=/^https:\/\/\S+$/.test(t)?t:/^[^\s@:]+@[^\s@]+$/.test(t)?`mailto:${t}`:void 0;return n.jsxs(`p`,{children:[r(`contact`),` `,i?n.jsx(`a`,{href:i,children:t}):n.jsx(`strong`,{children:t})]})}export{r as t};

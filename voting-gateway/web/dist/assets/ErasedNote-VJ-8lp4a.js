@@ -1,1 +1,0 @@
-import{At as e,at as t,rn as n,vn as r}from"./application-BFDd3Wh0.js";var i=r();function a({at:r}){let a=n(`erased`);return i.jsx(`p`,{className:`muted`,children:a(`note`,{at:e(r,t())})})}export{a as default};

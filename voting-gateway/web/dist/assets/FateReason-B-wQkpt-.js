@@ -1,0 +1,1 @@
+import{Wt as e,rn as t,vn as n}from"./application-Y02wgEYf.js";var r=n();function i({fate:n,isOwn:i}){let a=t(`fate`),o=a.has(`${n}.title`)?n:`other`,s=i&&(o===`replaced-elsewhere`||o===`left-sealed`)?`own.${o}`:o;return r.jsx(e,{tone:`warning`,title:a(`${s}.title`),urgent:!0,children:r.jsx(`p`,{children:a(`${s}.body`)})})}export{i as default};

@@ -1,0 +1,1 @@
+import{ft as e,rn as t,vn as n}from"./application-Y02wgEYf.js";import r from"./ShortcutTable-CMufNAH-.js";var i=n();function a(){let n=t(`keyboard`);return i.jsx(e,{title:n(`title`),lead:n(`lead`),narrow:!0,children:i.jsx(r,{})})}export{a as default};

@@ -1,1 +1,0 @@
-import{ft as e,rn as t,vn as n}from"./application-BFDd3Wh0.js";import r from"./ShortcutTable-ByapJfFV.js";var i=n();function a(){let n=t(`keyboard`);return i.jsx(e,{title:n(`title`),lead:n(`lead`),narrow:!0,children:i.jsx(r,{})})}export{a as default};

@@ -1,0 +1,1 @@
+import{Wt as e,rn as t,vn as n}from"./application-Y02wgEYf.js";var r=n();function i({step:n}){let i=t(`restore.step`);return r.jsx(e,{tone:`warning`,title:i(`${n}Title`),urgent:!0,children:r.jsx(`p`,{children:i(n)})})}export{i as default};

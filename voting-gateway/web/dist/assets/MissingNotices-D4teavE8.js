@@ -1,0 +1,1 @@
+import{t}from"./MissingNotice-Cfc230qR.js";import{vn as e}from"./application-Y02wgEYf.js";var n=e();function r({missing:e,isReplaced:r,election:i,showsReplaced:a=!1}){return e.filter(t=>a||!t.restore||!r(t)).map(e=>n.jsx(t,{ballot:e,election:i,isReplaced:r(e)},e.receipt.proof))}export{r as default};

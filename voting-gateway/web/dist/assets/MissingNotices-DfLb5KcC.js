@@ -1,1 +1,0 @@
-import{t}from"./MissingNotice-D72AoMsW.js";import{vn as e}from"./application-BFDd3Wh0.js";var n=e();function r({missing:e,isReplaced:r,election:i,showsReplaced:a=!1}){return e.filter(t=>a||!t.restore||!r(t)).map(e=>n.jsx(t,{ballot:e,election:i,isReplaced:r(e)},e.receipt.proof))}export{r as default};

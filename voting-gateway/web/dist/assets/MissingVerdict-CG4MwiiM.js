@@ -1,1 +1,0 @@
-import{Kt as e,ft as i,rn as n,vn as r}from"./application-BFDd3Wh0.js";import{t}from"./MissingNotice-D72AoMsW.js";var a=r();function o({ballot:r,onAgain:o}){let s=n();return a.jsxs(i,{title:s(`receipt.lostTitle`),mark:`danger`,narrow:!0,children:[a.jsx(t,{ballot:r}),a.jsx(`div`,{children:a.jsx(e,{onClick:o,children:s(`check.again`)})})]})}export{o as default};

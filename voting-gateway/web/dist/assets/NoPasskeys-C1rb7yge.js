@@ -1,1 +1,0 @@
-import{rn as e,vn as t}from"./application-BFDd3Wh0.js";var n=t();function r({methods:{passkey_origin:t}}){let r=e(`signIn`),i=t===void 0?r(`problems.no_passkeys`):t===location.origin?r(`passkeysUnsupported`):r(`passkeysElsewhere`,{origin:t});return n.jsx(`p`,{className:`muted`,children:i})}export{r as t};

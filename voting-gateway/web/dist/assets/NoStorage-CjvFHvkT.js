@@ -1,0 +1,1 @@
+import{Wt as e,rn as t,vn as n}from"./application-Y02wgEYf.js";var r=n();function i({of:n}){let i=t(`access.noStorage`);return r.jsx(`div`,{className:`no-print`,children:r.jsx(e,{tone:`warning`,title:i(`${n}.title`),children:r.jsx(`p`,{children:i(`${n}.body`)})})})}export{i as default};

@@ -1,0 +1,1 @@
+import{ft as e,rn as t,vn as n}from"./application-Y02wgEYf.js";import{r}from"./place-BAMSSd_6.js";var i=n();function a(){let n=t(`desk.practice`);return i.jsx(e,{title:n(`nothingNew.title`),lead:n(`nothingNew.lead`),narrow:!0,children:i.jsx(`p`,{children:i.jsx(`a`,{href:`${r}/`,children:n(`toRealSite`)})})})}export{a as default};

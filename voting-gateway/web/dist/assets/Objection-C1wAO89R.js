@@ -1,0 +1,1 @@
+import{helper_r as r}from"./index-XwQKHdw6.js";import{bn as t}from"./application-Y02wgEYf.js";var n=r(t(),1),e=n.createContext(null);function i(){let r=n.useContext(e);return n.useLayoutEffect(()=>(r?.(1),()=>r?.(-1)),[r]),null}export{e as n,i as t};

@@ -1,1 +1,0 @@
-import{P as e}from"./index-BtDrHdpz.js";import{Wt as i,rn as n,vn as r}from"./application-BFDd3Wh0.js";import{t}from"./BackButton-DL7W3TMR.js";var a=r();function o({code:r,isMain:o}){let s=n(`mistakes.short`);return r===e.refusedCode?a.jsxs(i,{children:[a.jsxs(`p`,{children:[s(`ended`),` `,s(`counts`)]}),a.jsx(t,{code:r})]}):a.jsx(t,{code:r,isMain:o})}export{o as default};

@@ -1,0 +1,1 @@
+import{P as e}from"./index-XwQKHdw6.js";import{Wt as i,rn as n,vn as r}from"./application-Y02wgEYf.js";import{t}from"./BackButton-BYBx09ic.js";var a=r();function o({code:r,isMain:o}){let s=n(`mistakes.short`);return r===e.refusedCode?a.jsxs(i,{children:[a.jsxs(`p`,{children:[s(`ended`),` `,s(`counts`)]}),a.jsx(t,{code:r})]}):a.jsx(t,{code:r,isMain:o})}export{o as default};

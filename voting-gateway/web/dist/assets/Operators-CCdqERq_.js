@@ -1,0 +1,1 @@
+import{Ut as e,rn as t,sn as n,vn as r}from"./application-Y02wgEYf.js";var i=r();function a(){let r=t(`receipt`),{data:a,isPending:o}=n(e);return o?null:i.jsx(`p`,{children:r(a?.single_server?`oneOperator`:`someOperators`)})}export{a as t};

@@ -1,1 +1,0 @@
-import{ft as e,rn as r,vn as n}from"./application-BFDd3Wh0.js";import{t}from"./OrganisationForm-5DfjBWn2.js";var i=n();function a(){let n=r();return i.jsx(e,{title:n(`organisation.title`),lead:n(`organisation.lead`),narrow:!0,children:i.jsx(t,{})})}export{a as default};

@@ -1,0 +1,1 @@
+import{ft as e,rn as r,vn as n}from"./application-Y02wgEYf.js";import{t}from"./OrganisationForm-D3BZNqPF.js";var i=n();function a(){let n=r();return i.jsx(e,{title:n(`organisation.title`),lead:n(`organisation.lead`),narrow:!0,children:i.jsx(t,{})})}export{a as default};

@@ -1,1 +1,0 @@
-import{vn as e}from"./application-BFDd3Wh0.js";var t=e();function n({id:e,title:n,className:r=`stack`,children:i}){return t.jsxs(`section`,{className:r,"aria-labelledby":e,children:[t.jsx(`h2`,{id:e,className:`h3`,children:n}),i]})}export{n as t};

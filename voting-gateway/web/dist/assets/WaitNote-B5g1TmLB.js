@@ -1,1 +1,0 @@
-import{Wt as e,rn as t,vn as n}from"./application-BFDd3Wh0.js";var r=n();function i({awaited:n}){let i=t(`paper.wait`);return r.jsx(e,{title:i(`title`),children:r.jsx(`p`,{role:`status`,children:i(n)})})}export{i as default};

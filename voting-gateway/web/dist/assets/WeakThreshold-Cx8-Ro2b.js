@@ -1,0 +1,1 @@
+import{Wt as e,rn as t,vn as n}from"./application-Y02wgEYf.js";import{$ as r}from"./ballot-CWO3jhOk.js";var i=n();function a({threshold:n,trustees:a}){let o=t(`election.secrecy`);return r({sealing:{threshold:n,trustees:a}})?i.jsx(e,{tone:`warning`,children:i.jsx(`p`,{children:o(`weak`)})}):null}export{a as t};

@@ -1,0 +1,1 @@
+import{$ as e}from"./index-XwQKHdw6.js";var t=(t,{url:n,code:r})=>n??`${e}/vote/${t}#${r}`;function n(e){let{host:t,pathname:n}=new URL(e);return t+n.slice(0,n.lastIndexOf(`/`))}export{t as n,n as t};

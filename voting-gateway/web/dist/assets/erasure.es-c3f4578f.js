@@ -1,0 +1,1 @@
+export{default}from"./erasure.en-c3f4578f.js"

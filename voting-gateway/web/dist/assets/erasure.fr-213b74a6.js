@@ -1,1 +1,0 @@
-export{default}from"./erasure.en-213b74a6.js"

@@ -1,0 +1,1 @@
+import{i}from"./sealTest-DVFhAH-o.js";var t=i=>i.replace(/(#|$)/,`/check$1`);function n(n,r){let[e,a]=t(n).split(`#`);return`${e}#${i(r)}${a?`&${a}`:``}`}var r=i=>/[#&]pass=([\w-]+)/.exec(i)?.[1];export{n,r,t};

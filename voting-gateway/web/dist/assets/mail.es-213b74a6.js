@@ -1,1 +1,0 @@
-export{default}from"./mail.en-213b74a6.js"

@@ -1,1 +1,0 @@
-export{default}from"./members.en-213b74a6.js"

@@ -1,1 +1,0 @@
-export{default}from"./network.en-213b74a6.js"

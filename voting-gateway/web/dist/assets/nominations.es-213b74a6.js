@@ -1,1 +1,0 @@
-export{default}from"./nominations.en-213b74a6.js"

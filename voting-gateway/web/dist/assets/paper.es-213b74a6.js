@@ -1,1 +1,0 @@
-export{default}from"./paper.en-213b74a6.js"

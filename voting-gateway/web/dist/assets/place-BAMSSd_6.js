@@ -1,0 +1,1 @@
+import{Q as e}from"./index-XwQKHdw6.js";var t=e.replace(/\/practice\/[0-9a-f]{32}$/,``),n=t!==e,r=`/app/practice`;export{r as n,t as r,n as t};

@@ -1,0 +1,1 @@
+export{default}from"./remedies.en-c3f4578f.js"

@@ -1,0 +1,1 @@
+import{K as e,O as t,nt as n}from"./index-XwQKHdw6.js";var r=n({queryKey:[`copy-setup`],queryFn:()=>e(t.GET(`/network/copy/setup`))}),i=n=>e(t.PUT(`/network/copy/setup`,{body:n})),a=()=>e(t.DELETE(`/network/copy/setup`));export{a as n,i as r,r as t};

@@ -1,1 +1,0 @@
-import{s as e}from"./lists-B9NjNFQE.js";import{K as t,O as n}from"./index-BtDrHdpz.js";var r=e=>({params:{path:{id:e}}}),i=(e,i)=>t(n.POST(`/elections/{id}/corrections`,{...r(e),body:i})),a=(e,i)=>t(n.POST(`/elections/{id}/replacement`,{...r(e),body:i})),o=e((e,i,a)=>t(n.POST(`/elections/{id}/mailings/news`,{...r(i),headers:e,body:{tells:a}})));export{a as n,o as r,i as t};

@@ -1,0 +1,1 @@
+import{K as e,O as t,nt as n}from"./index-XwQKHdw6.js";var r=n({queryKey:[`mail-setup`],queryFn:()=>e(t.GET(`/mail/setup`))}),i=n=>e(t.PUT(`/mail/setup`,{body:n})),a=()=>e(t.DELETE(`/mail/setup`)),o=()=>e(t.POST(`/mail/setup/consent`)),s=n=>e(t.PUT(`/mail/setup/consent`,{body:n})),c=()=>e(t.POST(`/mail/test`,{body:{}}));export{c as a,i,s as n,r as o,a as r,o as t};

@@ -1,0 +1,1 @@
+export{default}from"./start.en-c3f4578f.js"

@@ -1,1 +1,0 @@
-export{default}from"./trusteeMail.en-213b74a6.js"

@@ -1,0 +1,1 @@
+import{o as e}from"./settings-B9XLbw0P.js";import{dt as t}from"./ballot-CWO3jhOk.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};

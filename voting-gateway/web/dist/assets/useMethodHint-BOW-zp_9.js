@@ -1,1 +1,0 @@
-import{o as e}from"./settings-CFeqZZwI.js";import{dt as t}from"./ballot-CwSLtDbR.js";var n=()=>t(`admin.questions.explain`,e);export{n as t};

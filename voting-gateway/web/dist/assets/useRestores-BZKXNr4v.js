@@ -1,0 +1,1 @@
+import{sn as e}from"./application-Y02wgEYf.js";import{d as t}from"./index-XwQKHdw6.js";var n=5e3,r=r=>e({queryKey:[`restores`,r],queryFn:async()=>(await t(r)).restores??[],staleTime:1/0,refetchInterval:({state:e})=>e.error?n:!1}).data??[];export{r as t};

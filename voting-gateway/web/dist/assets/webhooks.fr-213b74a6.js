@@ -1,1 +1,0 @@
-export{default}from"./webhooks.en-213b74a6.js"
